@@ -45,79 +45,79 @@ validation:
 nav:
   - Start:
       - index.md
-      - tutorial.md
-      - install.md
+      - getting-started/quickstart.md
+      - getting-started/installation.md
   - How to:
       - Clients:
-          - clients.md
-          - tls.md
-          - mqtt.md
-          - tools.md
+          - tasks/connect-clients.md
+          - tasks/tls.md
+          - tasks/listeners.md
+          - tasks/integrations.md
       - The token:
-          - token.md
-          - rotation.md
-          - access.md
+          - tasks/revoke-tokens.md
+          - tasks/rotate-tokens.md
+          - tasks/cross-namespace-access.md
       - Servers:
-          - jetstream.md
-          - meshes.md
-          - gitops.md
-          - backup.md
-          - attach.md
-          - moving-from-the-official-chart.md
+          - tasks/jetstream.md
+          - tasks/service-meshes.md
+          - tasks/gitops.md
+          - operations/backup.md
+          - tasks/attach-mode.md
+          - tasks/migrate-from-chart.md
       - The operator:
-          - operations.md
-          - monitoring.md
-          - kubectl.md
-          - scale.md
-          - upgrades.md
+          - operations/manage-operator.md
+          - operations/monitoring.md
+          - reference/kubectl-plugin.md
+          - reference/performance.md
+          - operations/upgrades.md
   - At night:
       - troubleshooting.md
       - alerts.md
   - Concepts:
-      - how-it-works.md
-      - comparison.md
-      - glossary.md
+      - getting-started/concepts.md
+      - reference/comparison.md
+      - reference/glossary.md
       - project/security.md
   - Reference:
       - reference/fields.md
-      - conditions.md
+      - reference/conditions.md
       - reference/chart.md
       - reference/metrics.md
       - reference/support.md
       - reference/faults.md
-      - rbac.md
-      - chart-comparison.md
+      - reference/rbac.md
+      - reference/chart-comparison.md
   - Project:
       - project/changelog.md
       - project/contributing.md
-      - architecture.md
-      - testing.md
+      - project/architecture.md
+      - project/testing.md
       - Decisions:
-          - decisions/README.md
-          - decisions/0001-one-operator-process.md
-          - decisions/0002-one-java-25.md
-          - decisions/0003-no-dependents-and-workflow.md
-          - decisions/0004-state-of-a-rotation-in-the-secret.md
-          - decisions/0005-two-halves-by-the-partition.md
-          - decisions/0006-proof-at-each-pod.md
-          - decisions/0007-bcrypt-cost-4.md
-          - decisions/0008-port-of-the-configuration-lexer.md
-          - decisions/0009-no-admission-webhook.md
-          - decisions/0010-server-side-apply-and-zero-writes.md
-          - decisions/0011-no-finalizer.md
-          - decisions/0012-a-kubernetes-built-from-modules.md
-          - decisions/0013-josdk-and-fabric8-versions.md
-          - decisions/0014-the-token-goes-to-a-proved-place.md
-          - decisions/0015-turns-by-namespace-and-a-port-of-its-own.md
-          - decisions/0016-an-admission-policy-beside-the-schema.md
-          - decisions/0017-a-second-server-for-a-single-one.md
-          - decisions/0018-the-operator-deletes-pods.md
-          - decisions/0019-one-operator-for-a-namespace.md
-          - decisions/0020-access-by-a-second-kind.md
-          - decisions/0021-restarts-in-turns.md
-          - decisions/0022-a-fresh-lease-and-pings.md
-          - decisions/0023-room-for-many.md
-          - decisions/0024-ask-before-writing-over.md
-          - decisions/0025-time-is-the-api-servers.md
-          - decisions/0026-little-in-memory-of-what-others-make.md
-          - decisions/0027-small-and-quick.md
+          - project/decisions/README.md
+          - project/decisions/0001-one-operator-process.md
+          - project/decisions/0002-one-java-25.md
+          - project/decisions/0003-no-dependents-and-workflow.md
+          - project/decisions/0004-state-of-a-rotation-in-the-secret.md
+          - project/decisions/0005-two-halves-by-the-partition.md
+          - project/decisions/0006-proof-at-each-pod.md
+          - project/decisions/0007-bcrypt-cost-4.md
+          - project/decisions/0008-port-of-the-configuration-lexer.md
+          - project/decisions/0009-no-admission-webhook.md
+          - project/decisions/0010-server-side-apply-and-zero-writes.md
+          - project/decisions/0011-no-finalizer.md
+          - project/decisions/0012-a-kubernetes-built-from-modules.md
+          - project/decisions/0013-josdk-and-fabric8-versions.md
+          - project/decisions/0014-the-token-goes-to-a-proved-place.md
+          - project/decisions/0015-turns-by-namespace-and-a-port-of-its-own.md
+          - project/decisions/0016-an-admission-policy-beside-the-schema.md
+          - project/decisions/0017-a-second-server-for-a-single-one.md
+          - project/decisions/0018-the-operator-deletes-pods.md
+          - project/decisions/0019-one-operator-for-a-namespace.md
+          - project/decisions/0020-access-by-a-second-kind.md
+          - project/decisions/0021-restarts-in-turns.md
+          - project/decisions/0022-a-fresh-lease-and-pings.md
+          - project/decisions/0023-room-for-many.md
+          - project/decisions/0024-ask-before-writing-over.md
+          - project/decisions/0025-time-is-the-api-servers.md
+          - project/decisions/0026-little-in-memory-of-what-others-make.md
+          - project/decisions/0027-small-and-quick.md

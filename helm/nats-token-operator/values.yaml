@@ -107,7 +107,7 @@ podDisruptionBudget:
   maxUnavailable: null
   # -- `AlwaysAllow` lets a drain take pods that are not ready anyway; `IfHealthyBudget` does not.
   unhealthyPodEvictionPolicy: AlwaysAllow
-# -- Requests and limits. The program takes 38 % of a memory limit of up to 320Mi as Java heap, and 55 % of a larger one; docs/scale.md says what is enough for how many resources.
+# -- Requests and limits. The program takes 38 % of a memory limit of up to 320Mi as Java heap, and 55 % of a larger one; docs/reference/performance.md says what is enough for how many resources.
 # @default -- 50m CPU and 192Mi requested, memory limited to 320Mi
 resources:
   requests:
@@ -151,7 +151,7 @@ dnsConfig: {}
 
 rbac:
   # -- Make the roles and bindings of the operator. Without them you grant the rules of
-  # `docs/rbac.md` yourself.
+  # `docs/reference/rbac.md` yourself.
   create: true
   # -- Let the operator list and watch Secrets. `false` is the strict mode: it may only get a Secret of
   # which it knows the name. A Secret that was edited, deleted or brought is then noticed at the next
@@ -165,7 +165,7 @@ rbac:
 admissionPolicy:
   # -- Make a ValidatingAdmissionPolicy: who lets a NatsTokenAuth name a Secret needs the right to read
   # it, and who lets it name a StatefulSet the right to patch that. For the watched namespaces, from
-  # Kubernetes 1.30 on. `docs/rbac.md` says what it guards.
+  # Kubernetes 1.30 on. `docs/reference/rbac.md` says what it guards.
   enabled: true
 serviceAccount:
   # -- Make the service account.

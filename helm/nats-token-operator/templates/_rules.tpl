@@ -1,4 +1,4 @@
-{{/* What the operator may do where it watches; docs/rbac.md gives each rule its reason. */}}
+{{/* What the operator may do where it watches; docs/reference/rbac.md gives each rule its reason. */}}
 {{- define "nats-token-operator.rules" -}}
 - apiGroups: [natstoken.dev]
   resources: [natstokenauths]

@@ -19,7 +19,7 @@ type cuts struct {
 	first, last time.Time
 }
 
-// crowd holds many connections that bear a refusal, as docs/clients.md advises, and tells how they
+// crowd holds many connections that bear a refusal, as docs/tasks/connect-clients.md advises, and tells how they
 // are for each line of its input.
 func crowd(folder string, size, timeoutSeconds int) {
 	var seen cuts

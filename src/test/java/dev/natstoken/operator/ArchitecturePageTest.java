@@ -35,7 +35,7 @@ class ArchitecturePageTest {
   void thePictureNamesClassesThatExist() throws IOException {
     Stream<String> names =
         IN_THE_PICTURE
-            .matcher(Files.readString(Path.of("docs/architecture.md")))
+            .matcher(Files.readString(Path.of("docs/project/architecture.md")))
             .results()
             .map(m -> m.group(1))
             .flatMap(list -> Stream.of(list.split(", ")));
@@ -43,9 +43,9 @@ class ArchitecturePageTest {
   }
 
   private static Stream<Path> pages() throws IOException {
-    try (Stream<Path> decisions = Files.list(Path.of("docs/decisions"))) {
+    try (Stream<Path> decisions = Files.list(Path.of("docs/project/decisions"))) {
       return Stream.concat(
-          Stream.of(Path.of("docs/architecture.md"), Path.of("docs/testing.md")),
+          Stream.of(Path.of("docs/project/architecture.md"), Path.of("docs/project/testing.md")),
           decisions.sorted().toList().stream());
     }
   }

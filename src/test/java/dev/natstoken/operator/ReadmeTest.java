@@ -31,7 +31,7 @@ class ReadmeTest {
   @Test
   void theClientIsThatOfTheExample() {
     String example = read("docs/examples/client.yaml");
-    for (String page : List.of("README.md", "docs/clients.md")) {
+    for (String page : List.of("README.md", "docs/tasks/connect-clients.md")) {
       List<String> parts = shown(page).stream().filter(y -> y.startsWith("env:")).toList();
       assertThat(parts).as(page).isNotEmpty();
       assertThat(parts).as(page).allSatisfy(part -> assertThat(example).contains(deeper(part)));

@@ -113,12 +113,12 @@ class VersionsTest {
 
   @Test
   void theGuideNamesTheExternalSecretsOfTheTests() throws IOException {
-    assertThat(Path.of("docs/tools.md")).content().contains(externalSecrets());
+    assertThat(Path.of("docs/tasks/integrations.md")).content().contains(externalSecrets());
   }
 
   @Test
   void theGuideNamesTheReloaderOfTheTests() throws IOException {
-    assertThat(Path.of("docs/tools.md"))
+    assertThat(Path.of("docs/tasks/integrations.md"))
         .content()
         .contains("Reloader " + one(OTHERS, "RELOADER=(\\S+)"));
   }
@@ -141,7 +141,7 @@ class VersionsTest {
 
   @Test
   void theDocumentationNamesTheOlderServerOfTheTests() throws IOException {
-    assertThat(Path.of("docs/operations.md"))
+    assertThat(Path.of("docs/operations/manage-operator.md"))
         .content()
         .contains("the default version and " + one(OTHERS, "NATS_SERVER_OLD=(\\S+)"));
   }

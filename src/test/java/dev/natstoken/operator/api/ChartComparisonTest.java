@@ -89,7 +89,7 @@ class ChartComparisonTest {
 
   private static String read() {
     try {
-      return Files.readString(Path.of("docs/chart-comparison.md"));
+      return Files.readString(Path.of("docs/reference/chart-comparison.md"));
     } catch (IOException e) {
       throw new java.io.UncheckedIOException(e);
     }

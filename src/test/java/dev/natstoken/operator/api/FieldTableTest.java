@@ -36,12 +36,12 @@ class FieldTableTest {
   @Test
   void theDocumentationOfConditionsShowsTheFieldsOfTheStatus() {
     GoldenFile.sectionMatches(
-        Path.of("docs/conditions.md"), "fields", table(NatsTokenAuth.class, "status"));
+        Path.of("docs/reference/conditions.md"), "fields", table(NatsTokenAuth.class, "status"));
   }
 
   @Test
   void thePageOfAccessesShowsTheirFields() {
-    Path page = Path.of("docs/access.md");
+    Path page = Path.of("docs/tasks/cross-namespace-access.md");
     GoldenFile.sectionMatches(page, "fields", table(NatsTokenAccess.class, "spec"));
     GoldenFile.sectionMatches(page, "status", table(NatsTokenAccess.class, "status"));
   }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What docs/tools.md shows for External Secrets does what it says there, with its controller. */
+/** What docs/tasks/integrations.md shows for External Secrets does what it says there, with its controller. */
 @Tag("api")
 class ExternalSecretsIT {
 
@@ -156,7 +156,7 @@ class ExternalSecretsIT {
   /** The documents of the guide that have all of these words. */
   private static Stream<String> shown(
       TestNamespace owners, TestNamespace clients, String... words) {
-    return ShownYaml.below(Path.of("docs/tools.md"), "External Secrets")
+    return ShownYaml.below(Path.of("docs/tasks/integrations.md"), "External Secrets")
         .filter(yaml -> Stream.of(words).allMatch(yaml::contains))
         .map(yaml -> named(yaml, owners, clients));
   }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What docs/clients.md advises for Reloader, with Reloader itself. */
+/** What docs/tasks/connect-clients.md advises for Reloader, with Reloader itself. */
 @Tag("api")
 class ReloaderIT {
 

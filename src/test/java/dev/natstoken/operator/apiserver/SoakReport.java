@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
-/** What many lives came to, for docs/testing.md. */
+/** What many lives came to, for docs/project/testing.md. */
 final class SoakReport {
 
   private static final Path FILE = Path.of("target", "soak.md");

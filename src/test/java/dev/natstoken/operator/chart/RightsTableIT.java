@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 @Tag("api")
 class RightsTableIT {
 
-  private static final String TEXT = Chart.read(Path.of("docs/rbac.md"));
+  private static final String TEXT = Chart.read(Path.of("docs/reference/rbac.md"));
 
   /** A row: the group if there is one, the resource, and the verbs. */
   private static final Pattern ROW =

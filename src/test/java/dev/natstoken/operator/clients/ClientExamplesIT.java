@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The programs in docs/examples/clients do what docs/clients.md says of them. */
+/** The programs in docs/examples/clients do what docs/tasks/connect-clients.md says of them. */
 @Tag("nats")
 class ClientExamplesIT {
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * What docs/clients.md says of default options where servers of both tokens are met. jnats, nats.js
+ * What docs/tasks/connect-clients.md says of default options where servers of both tokens are met. jnats, nats.js
  * and async-nats choose servers by chance, so what is asserted is what they never or nearly always
  * do.
  */

@@ -11,7 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What docs/clients.md says of keys in which the token stands, with real clients. */
+/** What docs/tasks/connect-clients.md says of keys in which the token stands, with real clients. */
 @Tag("nats")
 class OneUrlIT extends OnThisMachine {
 

@@ -107,7 +107,7 @@ class ArgoCdEngineE2E {
         + "spec: {%s}\n".formatted(spec);
   }
 
-  /** As docs/gitops.md says. */
+  /** As docs/tasks/gitops.md says. */
   private String unprunedCrd() {
     var crd =
         client

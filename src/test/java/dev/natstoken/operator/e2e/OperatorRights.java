@@ -29,7 +29,7 @@ record OperatorRights(List<JsonNode> requests) {
   /** Everybody may ask for their own rights. */
   private static final String GRANTED_TO_ALL = "authorization.k8s.io";
 
-  /** What others ask for in the operator's name; docs/rbac.md says who. */
+  /** What others ask for in the operator's name; docs/reference/rbac.md says who. */
   private static final Set<String> NEVER_USED =
       Set.of(
           "update natstoken.dev natstokenauths/finalizers",

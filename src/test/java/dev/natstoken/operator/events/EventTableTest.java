@@ -12,7 +12,7 @@ class EventTableTest {
   @Test
   void theDocumentationShowsEveryEvent() {
     GoldenFile.sectionMatches(
-        Path.of("docs/conditions.md"),
+        Path.of("docs/reference/conditions.md"),
         "events",
         Arrays.stream(EventReason.values())
             .map(r -> "| `%s` | %s | %s |\n".formatted(r, r.type(), r.meaning()))

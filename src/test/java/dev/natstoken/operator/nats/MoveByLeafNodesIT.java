@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * docs/moving-from-the-official-chart.md with real servers: those of the chart, which ask for no
+ * docs/tasks/migrate-from-chart.md with real servers: those of the chart, which ask for no
  * token, join ours as leaf nodes, and clients and streams move one after the other.
  */
 @Tag("nats")

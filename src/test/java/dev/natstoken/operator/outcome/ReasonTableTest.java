@@ -22,7 +22,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.SAME_THREAD) // Two tables are in one file, which an update writes.
 class ReasonTableTest {
 
-  private static final Path CONDITIONS = Path.of("docs/conditions.md");
+  private static final Path CONDITIONS = Path.of("docs/reference/conditions.md");
 
   /** As in: is `Stalled` with `NameConflict`. */
   private static final Pattern NAMED =
