@@ -200,6 +200,14 @@ public enum Reason {
           + " (`allowVolumeExpansion`); or make room.",
       "`kubectl get storageclass`: `allowVolumeExpansion`; `kubectl -n shop describe pvc`."
           + " [jetstream.md](jetstream.md) has more."),
+  IncompatibleVolume(
+      "An existing PersistentVolumeClaim holds JetStream data from an incompatible or unknown"
+          + " topology. The operator starts no server on it, because nats-server could delete its"
+          + " streams.",
+      "Recreate the resource with the topology in the message, or delete the claim if you do not"
+          + " need its data. If the topology is unknown, annotate the claim as the message shows.",
+      "`kubectl -n shop describe pvc NAME` shows the annotation `natstoken.dev/jetstream-topology`."
+          + " See [JetStream](tasks/jetstream.md) for how to reuse volumes and migrate streams."),
   ServersMissing(
       "The StatefulSet of `spec.serverRef` does not exist, or has no replicas.",
       "Create it or scale it up, or name another in a new resource.",
