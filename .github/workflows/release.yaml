@@ -10,10 +10,6 @@ defaults:
   run:
     shell: bash # named, it ends at a failure within a pipe as well
 
-env:
-  IMAGE: ghcr.io/${{ github.repository_owner }}/nats-token-operator
-  CHARTS: ghcr.io/${{ github.repository_owner }}/charts
-
 jobs:
   image:
     strategy:
@@ -32,6 +28,10 @@ jobs:
       - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
         with:
           persist-credentials: false
+      - name: Set the repository names, which must be lowercase
+        run: |
+          echo "IMAGE=ghcr.io/${GITHUB_REPOSITORY_OWNER,,}/nats-token-operator" >>"$GITHUB_ENV"
+          echo "CHARTS=ghcr.io/${GITHUB_REPOSITORY_OWNER,,}/charts" >>"$GITHUB_ENV"
       - name: Log in to the registry
         env:
           TOKEN: ${{ github.token }}
@@ -66,6 +66,10 @@ jobs:
           distribution: temurin
           java-version: "25"
       - uses: sigstore/cosign-installer@d58896d6a1865668819e1d91763c7751a165e159 # v3.9.2
+      - name: Set the repository names, which must be lowercase
+        run: |
+          echo "IMAGE=ghcr.io/${GITHUB_REPOSITORY_OWNER,,}/nats-token-operator" >>"$GITHUB_ENV"
+          echo "CHARTS=ghcr.io/${GITHUB_REPOSITORY_OWNER,,}/charts" >>"$GITHUB_ENV"
       - name: Log in to the registry
         env:
           TOKEN: ${{ github.token }}
