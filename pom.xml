@@ -38,7 +38,7 @@
     <google-java-format.version>2.0.0</google-java-format.version>
     <!-- dev/test chooses a part by its JUnit tag; a plain `mvn verify` runs what needs no binaries. -->
     <test.groups/>
-    <test.excludedGroups>nats | api | e2e | gitops</test.excludedGroups>
+    <test.excludedGroups>nats | api | e2e | gitops | upgrade | full</test.excludedGroups>
   </properties>
 
   <dependencyManagement>
@@ -181,6 +181,19 @@
   <build>
     <finalName>nats-token-operator</finalName>
     <directory>${build.folder}</directory>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
+        <directory>${project.basedir}</directory>
+        <targetPath>META-INF</targetPath>
+        <includes>
+          <include>LICENSE</include>
+          <include>NOTICE</include>
+        </includes>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -5,14 +5,18 @@ root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 # shellcheck disable=SC2034 # used by the commands that source this file
 cache=${NATS_TOKEN_DEV_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/nats-token-operator}
 
-# required FILE MODULE: the version that a go.mod requires, without its v.
-required() { sed -n "s|^[[:space:]]$2 v\([^ ]*\).*|\1|p" "$root/$1"; }
+# required FILE MODULE: the version that a go.mod requires, without its v. Empty in the image build, which
+# does not copy the test modules.
+required() { sed -n "s|^[[:space:]]$2 v\([^ ]*\).*|\1|p" "$root/$1" 2>/dev/null || true; }
 # What Maven's profile unchecked makes. The checks of format and code are for dev/test, and take four times as long
 # as the compiler.
 # shellcheck disable=SC2034
 unchecked=target/unchecked/target
 # shellcheck source=versions.env
 source "$root/dev/versions.env"
+
+# kubernetes_folder VERSION: where dev/tools puts the binaries of that version. kube-api-test expects this layout.
+kubernetes_folder() { echo "$cache/envtest/k8s/$1-linux-$(uname -m | sed 's/x86_64/amd64/; s/aarch64/arm64/')"; }
 
 say() { printf '%s\n' "$*" >&2; }
 

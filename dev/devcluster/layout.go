@@ -1,6 +1,10 @@
 package main
 
-import "path/filepath"
+import (
+	"os"
+	"path/filepath"
+	"strings"
+)
 
 const (
 	nodeName  = "nats-token-dev"
@@ -30,7 +34,14 @@ func newLayout(cache string) (layout, error) {
 	return layout{bin: filepath.Join(cache, "bin"), run: filepath.Join(cache, "run"), addresses: found}, err
 }
 
-func (l layout) program(name string) string { return filepath.Join(l.bin, name) }
+// program is the path of a binary. Those of Kubernetes come from $KUBERNETES_BIN if it is set.
+func (l layout) program(name string) string {
+	if folder := os.Getenv("KUBERNETES_BIN"); folder != "" && strings.HasPrefix(name, "kube") {
+		return filepath.Join(folder, name)
+	}
+	return filepath.Join(l.bin, name)
+}
+
 func (l layout) state(parts ...string) string {
 	return filepath.Join(append([]string{l.run}, parts...)...)
 }

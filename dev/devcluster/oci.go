@@ -2,7 +2,6 @@ package main
 
 import (
 	"compress/gzip"
-	"io"
 	"io/fs"
 	"maps"
 	"os"
@@ -17,10 +16,6 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/tarball"
 	"github.com/google/go-containerregistry/pkg/v1/types"
 )
-
-// classCache differs from one rehearsal to the next. It has a layer of its own, so that everybody can build
-// the other one again and compare.
-const classCache = "operator/classes.aot"
 
 // oci writes the operator's image of a release, from the folder that holds its root file system, as an OCI
 // archive: equal files give equal archives.
@@ -55,7 +50,7 @@ func oci(folder, repository, version, archive string) error {
 		return err
 	}
 	defer out.Close()
-	if err := tarOf(work, everything, out); err != nil {
+	if err := tarOf(work, out); err != nil {
 		return err
 	}
 	return out.Close()
@@ -73,23 +68,12 @@ func releasedImage(folder, version string) (v1.Image, error) {
 	if err != nil {
 		return nil, err
 	}
-	for _, keep := range []func(string) bool{
-		func(path string) bool { return path != classCache },
-		func(path string) bool { return path == classCache },
-	} {
-		layer, err := tarball.LayerFromOpener(func() (io.ReadCloser, error) {
-			reader, writer := io.Pipe()
-			go func() { writer.CloseWithError(tarOf(folder, keep, writer)) }()
-			return reader, nil
-		}, tarball.WithCompressionLevel(gzip.DefaultCompression), tarball.WithMediaType(types.OCILayer))
-		if err != nil {
-			return nil, err
-		}
-		if image, err = mutate.AppendLayers(image, layer); err != nil {
-			return nil, err
-		}
+	layer, err := tarball.LayerFromOpener(layerOf(folder),
+		tarball.WithCompressionLevel(gzip.DefaultCompression), tarball.WithMediaType(types.OCILayer))
+	if err != nil {
+		return nil, err
 	}
-	return image, nil
+	return mutate.AppendLayers(image, layer)
 }
 
 func forgetTimes(folder string) error {

@@ -12,9 +12,8 @@ import (
 
 // operatorConfig is how the image of the operator starts; the Dockerfile says the same.
 var operatorConfig = v1.Config{
-	User: "65532:65532",
-	Entrypoint: []string{"/java/bin/java", "@/operator/java.options",
-		"-XX:AOTCache=/operator/classes.aot"},
+	User:         "65532:65532",
+	Entrypoint:   []string{"/java/bin/java", "@/operator/java.options"},
 	Cmd:          []string{"-jar", "/operator/nats-token-operator.jar"},
 	ExposedPorts: map[string]struct{}{"8080/tcp": {}, "8081/tcp": {}},
 	Labels: map[string]string{
@@ -24,27 +23,25 @@ var operatorConfig = v1.Config{
 	},
 }
 
-// everything is for tarOf.
-func everything(string) bool { return true }
-
 // pack writes the operator's image from the folder that holds its root file system.
 func pack(folder, tag, archive string) error {
-	return writeImage(archive, tag, operatorConfig, func() (io.ReadCloser, error) {
-		reader, writer := io.Pipe()
-		go func() { writer.CloseWithError(tarOf(folder, everything, writer)) }()
-		return reader, nil
-	})
+	return writeImage(archive, tag, operatorConfig, layerOf(folder))
 }
 
-// tarOf keeps modes and times and makes root the owner of all. It takes the files whose path, as it is
-// below the folder, is kept.
-func tarOf(folder string, keep func(path string) bool, out io.Writer) error {
+// layerOf streams a folder as a tar archive.
+func layerOf(folder string) func() (io.ReadCloser, error) {
+	return func() (io.ReadCloser, error) {
+		reader, writer := io.Pipe()
+		go func() { writer.CloseWithError(tarOf(folder, writer)) }()
+		return reader, nil
+	}
+}
+
+// tarOf keeps modes and times and makes root the owner of all.
+func tarOf(folder string, out io.Writer) error {
 	archive := tar.NewWriter(out)
 	err := filepath.WalkDir(folder, func(path string, entry fs.DirEntry, err error) error {
 		if err != nil || path == folder {
-			return err
-		}
-		if below, err := filepath.Rel(folder, path); err != nil || !keep(below) {
 			return err
 		}
 		return addFile(archive, folder, path, entry)

@@ -9,7 +9,7 @@ import (
 	"time"
 )
 
-const patience = 90 * time.Second
+const patience = 5 * time.Minute
 
 // up brings the cluster up, whatever is there: nothing, all of it, or the ruins of one whose
 // processes were killed.
@@ -143,7 +143,7 @@ func dns(l layout) error {
 		return err
 	}
 	return quietly(kubectl(l, "rollout", "status", "-n", "kube-system", "deployment/coredns",
-		"--timeout=90s"))
+		"--timeout="+patience.String()))
 }
 
 func ready(l layout) error { return quietly(kubectl(l, "get", "--raw", "/readyz")) }

@@ -22,7 +22,6 @@ class BaseImagesTest {
   @Test
   void everyImageHasATagForPeopleAndADigest() throws IOException {
     List<String> images = inDockerfile("(?mi)^\\s*FROM\\s+(?:--\\S+\\s+)*(\\S+)");
-    assertThat(images).hasSizeGreaterThan(2);
     assertThat(images)
         .filteredOn(Predicate.not("scratch"::equals))
         .isNotEmpty()

@@ -32,14 +32,6 @@ class VersionsTest {
     assertThat(libraries).as("replaced in %s", KUBERNETES).isNotEmpty().containsOnly(library);
   }
 
-  @Test
-  void theImageIsRehearsedWithTheKubernetesOfTheTests() throws IOException {
-    String kubernetes = required(KUBERNETES, "k8s.io/kubernetes");
-    inDockerfile("kube-apiserver:v([^@\\s]+)").containsOnly(kubernetes);
-    inDockerfile("/envtest/k8s/([^-]+)-linux").containsOnly(kubernetes);
-    inDockerfile("/etcd:([^-]+)-").containsOnly(required(KUBERNETES, "go.etcd.io/etcd/server/v3"));
-  }
-
   /** A digest alone says what runs: whoever changes a version looks for that of the new one. */
   @Test
   void theDigestsOfTheChartAreOfTheDefaultVersions() throws IOException {
@@ -48,13 +40,6 @@ class VersionsTest {
         .containsExactly(
             "nats:" + NatsTokenAuthSpec.DEFAULT_VERSION,
             "natsio/prometheus-nats-exporter:" + MonitoringSpec.Exporter.DEFAULT_VERSION);
-  }
-
-  @Test
-  void theNatsServerOfTheRehearsalIsThatOfTheChart() throws IOException {
-    inDockerfile("FROM nats:(\\S+)")
-        .containsOnly(
-            NatsTokenAuthSpec.DEFAULT_VERSION + "@" + one(VALUES, "serverImage: nats@(\\S+)"));
   }
 
   @Test

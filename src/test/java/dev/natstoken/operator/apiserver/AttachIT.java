@@ -109,9 +109,7 @@ class AttachIT {
     }
   }
 
-  /**
-   * The order in which docs/tasks/migrate-from-chart.md has servers without a token attached.
-   */
+  /** The order in which docs/tasks/migrate-from-chart.md has servers without a token attached. */
   @Test
   void clientsHaveTheTokenBeforeTheServersAskForIt() throws IOException {
     try (Attached attached = Attached.installed()) {

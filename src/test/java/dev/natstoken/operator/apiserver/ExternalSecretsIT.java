@@ -18,7 +18,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What docs/tasks/integrations.md shows for External Secrets does what it says there, with its controller. */
+/**
+ * What docs/tasks/integrations.md shows for External Secrets does what it says there, with its
+ * controller.
+ */
 @Tag("api")
 class ExternalSecretsIT {
 

@@ -69,14 +69,13 @@ final class OperatorJvm implements AutoCloseable {
     List<String> command = new ArrayList<>();
     command.add(FILES + "/java/bin/java");
     command.add("@" + FILES + "/operator/java.options");
-    command.add("-XX:AOTCache=" + FILES + "/operator/classes.aot");
     command.addAll(options);
     command.add("-jar");
     command.add(FILES + "/operator/nats-token-operator.jar");
     return command;
   }
 
-  /** The same without the class cache, which makes a start longer. */
+  /** The same JVM options with the compiled classes, for runs that build no image. */
   private static List<String> fromClasses(List<String> options) {
     List<String> command = new ArrayList<>();
     command.add(JAVA.resolve("java").toString());

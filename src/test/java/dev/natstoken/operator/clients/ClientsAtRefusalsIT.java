@@ -19,9 +19,9 @@ import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * What docs/tasks/connect-clients.md says of default options where servers of both tokens are met. jnats, nats.js
- * and async-nats choose servers by chance, so what is asserted is what they never or nearly always
- * do.
+ * What docs/tasks/connect-clients.md says of default options where servers of both tokens are met.
+ * jnats, nats.js and async-nats choose servers by chance, so what is asserted is what they never or
+ * nearly always do.
  */
 @Tag("nats")
 @Isolated("It waits for clients to give up, which takes longer on a busy machine.")

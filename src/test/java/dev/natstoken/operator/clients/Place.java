@@ -69,7 +69,10 @@ public record Place(List<String> prefix, Path logs) {
     }
   }
 
-  /** The same, where a JVM looks a name up anew after a second, as docs/tasks/connect-clients.md advises. */
+  /**
+   * The same, where a JVM looks a name up anew after a second, as docs/tasks/connect-clients.md
+   * advises.
+   */
   public Place lookingUpAnew() {
     return with("JAVA_TOOL_OPTIONS=-Dsun.net.inetaddr.ttl=1");
   }

@@ -18,7 +18,8 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 /**
- * The example Deployment of docs/tasks/connect-clients.md in a namespace that enforces restricted Pod Security.
+ * The example Deployment of docs/tasks/connect-clients.md in a namespace that enforces restricted
+ * Pod Security.
  */
 @EndToEnd
 class ConsumerDeploymentE2E {

@@ -73,7 +73,8 @@ class LoginHistoriesE2E {
       servers.awaitReady();
       String former = servers.token();
       Keys keys = new Keys(folder, servers.secret(TestServers.TOKEN_SECRET));
-      // A JVM remembers for half a minute where a server was: docs/tasks/connect-clients.md says what to do.
+      // A JVM remembers for half a minute where a server was: docs/tasks/connect-clients.md says
+      // what to do.
       Place place =
           Place.inCluster(servers.dnsAddress(), servers.namespace(), folder.resolve("logs"))
               .lookingUpAnew();

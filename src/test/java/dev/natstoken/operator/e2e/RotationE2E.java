@@ -42,7 +42,10 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Order(Integer.MAX_VALUE)
 class RotationE2E {
 
-  /** What docs/tasks/rotate-tokens.md promises of each client: one lost request for so many, or begun. */
+  /**
+   * What docs/tasks/rotate-tokens.md promises of each client: one lost request for so many, or
+   * begun.
+   */
   private static final int SENT_FOR_ONE_LOST = 2000;
 
   /** So that one request in 2,000 means something for each client: 20 requests/s, and a margin. */
@@ -57,12 +60,18 @@ class RotationE2E {
    */
   private static final int RESPONDERS = 2;
 
-  /** Of each client that is there from the beginning; docs/reference/performance.md has 100, for 1,000 in all. */
+  /**
+   * Of each client that is there from the beginning; docs/reference/performance.md has 100, for
+   * 1,000 in all.
+   */
   private static final int CONNECTIONS = Integer.getInteger("rotation.connections", 1);
 
   private final InstalledOperator operator = InstalledOperator.get();
 
-  /** One is the default. The table in docs/tasks/rotate-tokens.md is of runs with one or two of 1 to 5. */
+  /**
+   * One is the default. The table in docs/tasks/rotate-tokens.md is of runs with one or two of 1 to
+   * 5.
+   */
   private static final List<Integer> SIZES =
       Stream.of(System.getProperty("rotation.replicas", "1,3").split(","))
           .map(Integer::valueOf)

@@ -20,8 +20,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * docs/tasks/migrate-from-chart.md with real servers: those of the chart, which ask for no
- * token, join ours as leaf nodes, and clients and streams move one after the other.
+ * docs/tasks/migrate-from-chart.md with real servers: those of the chart, which ask for no token,
+ * join ours as leaf nodes, and clients and streams move one after the other.
  */
 @Tag("nats")
 class MoveByLeafNodesIT {

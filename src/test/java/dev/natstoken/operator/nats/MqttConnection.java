@@ -15,7 +15,10 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.TrustManagerFactory;
 
-/** A client of MQTT as docs/tasks/listeners.md tells its users to set it up: the token is the password. */
+/**
+ * A client of MQTT as docs/tasks/listeners.md tells its users to set it up: the token is the
+ * password.
+ */
 public final class MqttConnection implements AutoCloseable {
 
   public static final int PORT = 1883;
