@@ -1,6 +1,6 @@
 # The documentation as a site; dev/docs builds it. hooks.py adds the pages that are not below docs/.
 site_name: NATS token operator
-site_description: Runs NATS servers that let in the holders of one token and nobody else.
+site_description: A Kubernetes operator that deploys NATS servers with token authentication and rotates the token.
 docs_dir: ../../docs
 site_dir: ../../target/site
 theme:
@@ -43,81 +43,77 @@ validation:
   nav: {omitted_files: warn, not_found: warn, absolute_links: warn}
   links: {not_found: warn, anchors: warn, absolute_links: warn, unrecognized_links: warn}
 nav:
-  - Start:
+  - Getting started:
       - index.md
       - getting-started/quickstart.md
       - getting-started/installation.md
-  - How to:
-      - Clients:
-          - tasks/connect-clients.md
-          - tasks/tls.md
-          - tasks/listeners.md
-          - tasks/integrations.md
-      - The token:
-          - tasks/revoke-tokens.md
-          - tasks/rotate-tokens.md
-          - tasks/cross-namespace-access.md
-      - Servers:
-          - tasks/jetstream.md
-          - tasks/service-meshes.md
-          - tasks/gitops.md
-          - operations/backup.md
-          - tasks/attach-mode.md
-          - tasks/migrate-from-chart.md
-      - The operator:
-          - operations/manage-operator.md
-          - operations/monitoring.md
-          - reference/kubectl-plugin.md
-          - reference/performance.md
-          - operations/upgrades.md
-  - At night:
-      - troubleshooting.md
-      - alerts.md
-  - Concepts:
       - getting-started/concepts.md
-      - reference/comparison.md
-      - reference/glossary.md
-      - project/security.md
+  - Tasks:
+      - tasks/configure-servers.md
+      - tasks/connect-clients.md
+      - tasks/cross-namespace-access.md
+      - tasks/rotate-tokens.md
+      - tasks/revoke-tokens.md
+      - tasks/tls.md
+      - tasks/jetstream.md
+      - tasks/listeners.md
+      - tasks/attach-mode.md
+      - tasks/migrate-from-chart.md
+      - tasks/gitops.md
+      - tasks/integrations.md
+      - tasks/service-meshes.md
+  - Operations:
+      - operations/manage-operator.md
+      - operations/upgrades.md
+      - operations/backup.md
+      - operations/monitoring.md
+      - alerts.md
+      - troubleshooting.md
   - Reference:
       - reference/fields.md
       - reference/conditions.md
+      - reference/rotation-phases.md
       - reference/chart.md
+      - reference/kubectl-plugin.md
       - reference/metrics.md
-      - reference/support.md
-      - reference/faults.md
       - reference/rbac.md
+      - reference/support.md
+      - reference/performance.md
+      - reference/faults.md
+      - reference/comparison.md
       - reference/chart-comparison.md
+      - reference/glossary.md
   - Project:
+      - project/security.md
       - project/changelog.md
       - project/contributing.md
       - project/architecture.md
       - project/testing.md
-      - Decisions:
+      - Design decisions:
           - project/decisions/README.md
           - project/decisions/0001-one-operator-process.md
-          - project/decisions/0002-one-java-25.md
-          - project/decisions/0003-no-dependents-and-workflow.md
-          - project/decisions/0004-state-of-a-rotation-in-the-secret.md
-          - project/decisions/0005-two-halves-by-the-partition.md
-          - project/decisions/0006-proof-at-each-pod.md
+          - project/decisions/0002-java-25.md
+          - project/decisions/0003-no-dependent-resources.md
+          - project/decisions/0004-rotation-state-in-the-secret.md
+          - project/decisions/0005-overlap-by-partition.md
+          - project/decisions/0006-verify-each-pod.md
           - project/decisions/0007-bcrypt-cost-4.md
-          - project/decisions/0008-port-of-the-configuration-lexer.md
+          - project/decisions/0008-ported-configuration-parser.md
           - project/decisions/0009-no-admission-webhook.md
-          - project/decisions/0010-server-side-apply-and-zero-writes.md
+          - project/decisions/0010-server-side-apply.md
           - project/decisions/0011-no-finalizer.md
-          - project/decisions/0012-a-kubernetes-built-from-modules.md
+          - project/decisions/0012-local-test-cluster.md
           - project/decisions/0013-josdk-and-fabric8-versions.md
-          - project/decisions/0014-the-token-goes-to-a-proved-place.md
-          - project/decisions/0015-turns-by-namespace-and-a-port-of-its-own.md
-          - project/decisions/0016-an-admission-policy-beside-the-schema.md
-          - project/decisions/0017-a-second-server-for-a-single-one.md
-          - project/decisions/0018-the-operator-deletes-pods.md
-          - project/decisions/0019-one-operator-for-a-namespace.md
-          - project/decisions/0020-access-by-a-second-kind.md
-          - project/decisions/0021-restarts-in-turns.md
-          - project/decisions/0022-a-fresh-lease-and-pings.md
-          - project/decisions/0023-room-for-many.md
-          - project/decisions/0024-ask-before-writing-over.md
-          - project/decisions/0025-time-is-the-api-servers.md
-          - project/decisions/0026-little-in-memory-of-what-others-make.md
-          - project/decisions/0027-small-and-quick.md
+          - project/decisions/0014-untrusted-servers.md
+          - project/decisions/0015-fair-scheduling-and-probe-port.md
+          - project/decisions/0016-admission-policy.md
+          - project/decisions/0017-surge-server.md
+          - project/decisions/0018-revoke-by-deleting-pods.md
+          - project/decisions/0019-namespace-lease.md
+          - project/decisions/0020-cross-namespace-access.md
+          - project/decisions/0021-limit-concurrent-rollouts.md
+          - project/decisions/0022-write-fencing-and-watch-pings.md
+          - project/decisions/0023-memory-and-request-limits.md
+          - project/decisions/0024-live-reads-before-writes.md
+          - project/decisions/0025-api-server-clock.md
+          - project/decisions/0026-bounded-caches.md

@@ -35,9 +35,9 @@ class SecurityPromisesTest {
 
   private static List<String> rows() throws IOException {
     String text = Files.readString(Path.of("SECURITY.md"));
-    return text.substring(text.indexOf("## Promises and their tests"))
+    return text.substring(text.indexOf("## Guarantees and their tests"))
         .lines()
-        .filter(line -> line.startsWith("| ") && !line.startsWith("| promise"))
+        .filter(line -> line.startsWith("| ") && !line.startsWith("| Guarantee"))
         .toList();
   }
 

@@ -20,7 +20,7 @@ class ChartComparisonTest {
 
   private static final Pattern FIELD = Pattern.compile("`(spec\\.[a-zA-Z.]+)`");
   private static final Pattern ROW = Pattern.compile("\\|([^|]*)\\|([^|]*)\\|([^|]*)\\|");
-  private static final Set<String> VERDICTS = Set.of("same", "better", "not applicable", "missing");
+  private static final Set<String> VERDICTS = Set.of("Yes", "Partial: ", "Automatic: ", "No: ");
 
   /** The chart has nothing of the kind. */
   private static final Set<String> OURS = Set.of("spec.paused", "spec.requireProof");
@@ -55,12 +55,11 @@ class ChartComparisonTest {
             .map(ROW::matcher)
             .filter(m -> m.matches() && !m.group(3).contains("---"))
             .map(m -> m.group(3).strip())
-            .filter(v -> !v.equals("verdict"))
+            .filter(v -> !v.equals("Support"))
             .toList();
     assertThat(verdicts)
         .hasSizeGreaterThan(80)
-        .allSatisfy(v -> assertThat(VERDICTS).anyMatch(v::startsWith))
-        .noneMatch(v -> v.equals("not applicable"));
+        .allSatisfy(v -> assertThat(VERDICTS).anyMatch(v::startsWith));
   }
 
   private Set<String> named() {
