@@ -5,8 +5,7 @@ COPY .mvn .mvn
 COPY pom.xml LICENSE NOTICE ./
 COPY src/main src/main
 ARG VERSION=0.1.0
-RUN --mount=type=cache,target=/root/.m2/repository \
-  mvn --batch-mode --no-transfer-progress -Punchecked,sbom -Drevision=$VERSION -Dmaven.test.skip package
+RUN mvn --batch-mode --no-transfer-progress -Punchecked,sbom -Drevision=$VERSION -Dmaven.test.skip package
 COPY dev dev
 RUN dev/image-root /root-of-image
 

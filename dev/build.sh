@@ -37,13 +37,6 @@ fetched() {
 # shellcheck disable=SC2154 # set by lib.sh
 content() { (cd "$root" && find "$@" -type f -print0 | sort -z | xargs -0 cat | sha256sum | cut -c1-12); }
 
-# conda_forge FOLDER PACKAGE=VERSION...: what conda-forge builds is there in seconds, not after minutes, and needs less
-# of the processor than what go_quickly makes. Fails where nothing installs it, or this version is not there.
-conda_forge() {
-  command -v micromamba >/dev/null &&
-    micromamba create --yes --quiet --prefix "$cache/$1" --override-channels --channel conda-forge "${@:2}"
-}
-
 # from_conda_forge NAME PACKAGE VERSION PROGRAM: one program of such a package, under this name.
 from_conda_forge() { conda_forge "$2-$3" "$2=$3" && ln -sf "$cache/$2-$3/bin/$4" "$bin/$1"; }
 

@@ -14,6 +14,8 @@ required() { sed -n "s|^[[:space:]]$2 v\([^ ]*\).*|\1|p" "$root/$1" 2>/dev/null 
 unchecked=target/unchecked/target
 # shellcheck source=versions.env
 source "$root/dev/versions.env"
+# shellcheck source=prerequisites.sh
+source "$root/dev/prerequisites.sh"
 
 # kubernetes_folder VERSION: where dev/tools puts the binaries of that version. kube-api-test expects this layout.
 kubernetes_folder() { echo "$cache/envtest/k8s/$1-linux-$(uname -m | sed 's/x86_64/amd64/; s/aarch64/arm64/')"; }
@@ -25,41 +27,29 @@ die() {
   exit 1
 }
 
-# need PROGRAM HINT: ends with a sentence when a program is missing.
-need() { command -v "$1" >/dev/null || die "$1 is missing; $2"; }
-
-# jdk_version FOLDER: the feature version of the JDK that is there, 0 if none is.
-jdk_version() {
-  local version=0
-  [ -x "$1/bin/javac" ] &&
-    version=$(sed -n 's/^JAVA_VERSION="\([0-9]*\).*/\1/p' "$1/release" 2>/dev/null)
-  echo "${version:-0}"
+# usage ARGUMENT: prints the comment at the top of the script and exits, with an error unless help was requested.
+usage() {
+  sed -n '1d; /^#/!q; s/^# \{0,1\}//p' "$root/dev/${0##*/}" >&2
+  case "$1" in -h | --help | help) exit 0 ;; esac
+  die "unknown argument: $1"
 }
 
-# need_jdk: has JAVA_HOME name a JDK that is new enough, the first of those that this machine has, and
-# the PATH begin with it; ends with a sentence if there is none.
-need_jdk() {
-  local home default=''
-  if command -v javac >/dev/null; then
-    default=$(dirname "$(dirname "$(readlink -f "$(command -v javac)")")")
-  fi
-  for home in "${JAVA_HOME:-}" "$default" /usr/lib/jvm/* /opt/java/* \
-    /Library/Java/JavaVirtualMachines/*/Contents/Home \
-    "${SDKMAN_DIR:-$HOME/.sdkman}"/candidates/java/* \
-    "${MISE_DATA_DIR:-$HOME/.local/share/mise}"/installs/java/* \
-    "${ASDF_DATA_DIR:-$HOME/.asdf}"/installs/java/*; do
-    [ "$(jdk_version "$home")" -ge "$JDK" ] || continue
-    export JAVA_HOME=$home PATH=$home/bin:$PATH
-    return
+# need PROGRAM...: exits with a list of the programs that are missing. Unlike require, it installs nothing.
+need() {
+  local program missing=''
+  for program in "$@"; do
+    command -v "$program" >/dev/null || missing="$missing $program"
   done
-  home=${JAVA_HOME:-$default}
-  die "this needs a JDK of version $JDK or newer${home:+, not of version $(jdk_version "$home") as in $home};" \
-    "install one, or set JAVA_HOME to it"
+  [ -z "$missing" ] || die "install these programs and run the command again:$missing"
 }
 
-need_maven() {
-  need mvn "install Maven 3.9 or newer"
-  need_jdk
+# container_engine REGISTRY: Docker, or Podman if Docker is missing and the image goes to a registry.
+container_engine() {
+  if [ -n "$1" ] && ! command -v docker >/dev/null && command -v podman >/dev/null; then
+    echo podman
+  else
+    echo docker
+  fi
 }
 
 # go_quickly: has Go compile without tables for debuggers, with less garbage collection in the compiler,
@@ -68,23 +58,6 @@ need_maven() {
 go_quickly() {
   export CGO_ENABLED=0 GOGC=800
   export GOFLAGS="-trimpath -ldflags=-s '-gcflags=all=-dwarf=false -l' -gcflags=std=-dwarf=false"
-}
-
-# packages NAME...: installs the Debian packages that are missing, or says which ones are.
-packages() {
-  local missing=()
-  for package in "$@"; do
-    dpkg-query -W -f '${Status}' "$package" 2>/dev/null | grep -q 'ok installed' || missing+=("$package")
-  done
-  [ ${#missing[@]} -eq 0 ] && return
-  [ "$(id -u)" -eq 0 ] || die "these Debian packages are missing: ${missing[*]}"
-  mkdir -p "$cache"
-  (
-    # Another part of the tests may be at it.
-    flock 9
-    step "Updating the list of Debian packages" apt-get update
-    step "Installing ${missing[*]}" env DEBIAN_FRONTEND=noninteractive apt-get install -y "${missing[@]}"
-  ) 9>"$cache/packages.lock"
 }
 
 # step TEXT COMMAND...: runs a long command quietly, showing the seconds and what it is at; on failure

@@ -26,7 +26,7 @@ type image struct {
 }
 
 // ownImages are laid out as the official ones are, as far as a user could notice. The older
-// nats-server is built for the tests alone.
+// nats-servers are built for the tests alone.
 func ownImages(l layout) []image {
 	images := []image{
 		{"localhost/pause:dev", "pause", "pause", []string{"/pause"}},
@@ -34,9 +34,10 @@ func ownImages(l layout) []image {
 		nats("nats-server", os.Getenv("NATS_SERVER")),
 		{"docker.io/natsio/nats-box:" + os.Getenv("NATS_BOX"), "nats", "usr/local/bin/nats", nil},
 	}
-	old := nats("nats-server-"+os.Getenv("NATS_SERVER_OLD"), os.Getenv("NATS_SERVER_OLD"))
-	if _, err := os.Stat(l.program(old.program)); err == nil {
-		images = append(images, old)
+	others, _ := filepath.Glob(l.program("nats-server-*"))
+	for _, path := range others {
+		program := filepath.Base(path)
+		images = append(images, nats(program, strings.TrimPrefix(program, "nats-server-")))
 	}
 	return images
 }

@@ -46,9 +46,13 @@ class OwnImageTest {
   private record Outcome(int code, String out, String said) {}
 
   private Outcome run(String context) throws IOException, InterruptedException {
+    return run(context, "");
+  }
+
+  private Outcome run(String context, String registry) throws IOException, InterruptedException {
     Path said = folder.resolve("said");
     ProcessBuilder builder =
-        new ProcessBuilder("bash", "dev/own-image", context).redirectError(said.toFile());
+        new ProcessBuilder("bash", "dev/own-image", context, registry).redirectError(said.toFile());
     builder.environment().put("PATH", folder.resolve("bin") + ":/usr/bin:/bin");
     builder.environment().put("BASH_COMPAT", "3.2");
     Process process = builder.start();
@@ -72,6 +76,16 @@ class OwnImageTest {
   }
 
   @Test
+  void pushesAnImageForTheNodesArchitectureToARegistry() throws IOException, InterruptedException {
+    standIn("kubectl", "printf arm64");
+    assertThat(run("production", "registry.example/team/").out())
+        .isEqualTo("registry.example/team/" + IMAGE);
+    assertThat(calls())
+        .anyMatch(call -> call.startsWith("docker build --platform linux/arm64 "))
+        .endsWith("docker push registry.example/team/" + IMAGE);
+  }
+
+  @Test
   void dockerDesktopHasTheImageAlready() throws IOException, InterruptedException {
     Outcome outcome = run("docker-desktop");
     assertThat(outcome.out()).isEqualTo(IMAGE);
@@ -91,7 +105,7 @@ class OwnImageTest {
   void aMissingCommandIsNamedBeforeTheImageIsBuilt() throws IOException, InterruptedException {
     Outcome outcome = run("kind-dev");
     assertThat(outcome.code()).isNotZero();
-    assertThat(outcome.said()).contains("kind is missing");
+    assertThat(outcome.said()).contains("install these programs", "kind");
     assertThat(calls()).isEmpty();
   }
 

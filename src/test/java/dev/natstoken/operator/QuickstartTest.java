@@ -30,25 +30,19 @@ class QuickstartTest {
       echo "helm $*" >>CALLS
       """;
 
-  /** The wait for the second server lasts until some requests were asked beside it. */
+  /** The token generation changes, and requests get ANSWER, once a rotation was requested. */
   private static final String KUBECTL =
       """
       #!/bin/bash
       echo "$*" >>CALLS
       case "$*" in
         *'get crd '* | *'get namespace '*) exit 1 ;;
-        *'{.data.url}'*) printf 'nats://token@server' | base64 ;;
-        *'{.status.token.generation}'*) printf 2 ;;
+        *'{.status.token.generation}'*) grep -c ' annotate ' CALLS || true ;;
         *' --server nats://orders-nats.nats-demo:4222 '* | *' --server nats://not-the-token@'*)
           echo 'nats: error: nats: Authorization Violation'
           exit 1
           ;;
-        *' request greet you --raw '*) echo 'ANSWER' ;;
-        *' --watch') exec sleep 60 ;;
-        *' --for=delete '*)
-          until [ "$(grep -c 'request greet you --raw' CALLS)" -ge 5 ]; do sleep 0.1; done
-          ;;
-        *' events '*) echo 'RotationFinished' ;;
+        *' request greet you --raw '*) grep -q ' annotate ' CALLS && echo 'ANSWER' || echo 'Hello, you' ;;
       esac
       """;
 
@@ -88,7 +82,7 @@ class QuickstartTest {
   void theClientLivesInAnotherNamespaceThanItsServers() throws IOException, InterruptedException {
     Outcome outcome = run();
     assertThat(outcome.code()).as(outcome.said()).isZero();
-    assertThat(outcome.said()).contains("and all were answered", "Done");
+    assertThat(outcome.said()).contains("in the meantime succeeded", "Done");
     List<String> made = Files.readAllLines(calls);
     assertThat(made)
         .anyMatch(c -> c.startsWith("helm ") && c.contains("watchNamespaces={nats-demo,shop-demo}"))
@@ -105,7 +99,7 @@ class QuickstartTest {
     standIn("kubectl", KUBECTL.replace("ANSWER", "nats: error: no responders"));
     Outcome outcome = run();
     assertThat(outcome.code()).isNotZero();
-    assertThat(outcome.said()).contains("a request was lost");
+    assertThat(outcome.said()).contains("a request failed during the rotation");
   }
 
   @Test
