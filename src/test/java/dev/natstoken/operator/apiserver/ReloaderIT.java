@@ -2,6 +2,7 @@ package dev.natstoken.operator.apiserver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.natstoken.operator.FullSuite;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What docs/tasks/connect-clients.md advises for Reloader, with Reloader itself. */
 @Tag("api")
+@FullSuite
 class ReloaderIT {
 
   private static final Path CLIENT = Path.of("docs/examples/consumer-deployment.yaml");

@@ -3,6 +3,7 @@ package dev.natstoken.operator.apiserver;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.natstoken.operator.AsUser;
+import dev.natstoken.operator.FullSuite;
 import dev.natstoken.operator.config.OperatorConfig;
 import dev.natstoken.operator.connection.ApiConnection;
 import dev.natstoken.operator.connection.FreshLease;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
  * has in its caches. It has an API server of its own.
  */
 @Tag("api")
+@FullSuite
 class RestoredEtcdIT {
 
   /** So many at least are lost; a new API server has some of its own. */

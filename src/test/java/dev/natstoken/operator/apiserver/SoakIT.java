@@ -2,6 +2,7 @@ package dev.natstoken.operator.apiserver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.natstoken.operator.FullSuite;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.OperatorException;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
  * -Dsoak.minutes} long, or a single short one. What is drawn comes from {@code -Dsoak.seed}.
  */
 @Tag("api")
+@FullSuite
 class SoakIT {
 
   private static final Duration LENGTH = Duration.ofMinutes(Integer.getInteger("soak.minutes", 0));

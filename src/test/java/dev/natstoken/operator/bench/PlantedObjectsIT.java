@@ -3,6 +3,7 @@ package dev.natstoken.operator.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.natstoken.operator.AsUser;
+import dev.natstoken.operator.FullSuite;
 import dev.natstoken.operator.TakesLong;
 import dev.natstoken.operator.desired.Labels;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 /** A neighbour whose objects carry the operator's label, and are as large as etcd takes them. */
 @Tag("api")
 @TakesLong
+@FullSuite
 class PlantedObjectsIT {
 
   /** Of each kind: together more than the heap that the operator has by the chart's defaults. */

@@ -2,6 +2,7 @@ package dev.natstoken.operator.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.natstoken.operator.FullSuite;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** What {@code dev/bench scale} measures, small enough for every run. */
 @Tag("api")
 @Isolated("it needs the machine")
+@FullSuite
 class ScaleIT {
 
   private static final int RESOURCES = 300;

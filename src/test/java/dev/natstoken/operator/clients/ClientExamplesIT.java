@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -71,7 +70,7 @@ class ClientExamplesIT {
 
   private void start(Path secret) throws Exception {
     Path logs = Files.createDirectories(folder.resolve("logs"));
-    for (Example example : Example.values()) {
+    for (Example example : Example.tested()) {
       examples.put(example, new ExampleProcess(example, secret, logs));
     }
   }
@@ -79,7 +78,7 @@ class ClientExamplesIT {
   /** Asks until every example has answered a request at this server. */
   private void awaitAnswers(LocalServer server, Token token) throws Exception {
     Set<String> missing =
-        Stream.of(Example.values())
+        Example.tested().stream()
             .map(Example::answer)
             .collect(Collectors.toCollection(TreeSet::new));
     try (Connection connection = connect(server, token)) {

@@ -20,6 +20,11 @@ public enum ClientLibrary {
     this.title = title;
   }
 
+  /** All libraries in the full suite; otherwise those that need no additional toolchain. */
+  static List<ClientLibrary> tested() {
+    return Boolean.getBoolean("suite.full") ? List.of(values()) : List.of(JAVA, GO);
+  }
+
   public String title() {
     return title;
   }

@@ -2,6 +2,7 @@ package dev.natstoken.operator.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.natstoken.operator.FullSuite;
 import dev.natstoken.operator.nats.token.Token;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  */
 @Tag("nats")
 @Isolated("It waits for clients to give up, which takes longer on a busy machine.")
+@FullSuite
 class ClientsAtRefusalsIT extends OnThisMachine {
 
   private static final Token OLD = Token.of("the-old-token-0123456789");

@@ -41,7 +41,7 @@ class ClientsDuringSplitIT extends OnThisMachine {
       }
       Path all = mesh.secret(OLD, 0, 1, 2, 3);
       Path rolledFirst = mesh.secret(OLD, 3);
-      for (ClientLibrary library : ClientLibrary.values()) {
+      for (ClientLibrary library : ClientLibrary.tested()) {
         clients.add(start(library, "all servers", all));
         clients.add(start(library, "one server", rolledFirst));
       }
@@ -94,7 +94,7 @@ class ClientsDuringSplitIT extends OnThisMachine {
 
   private void assertThatAFreshClientGetsIn(Path secret) {
     SoftAssertions softly = new SoftAssertions();
-    for (ClientLibrary library : ClientLibrary.values()) {
+    for (ClientLibrary library : ClientLibrary.tested()) {
       for (ConnectWith with : ConnectWith.values()) {
         // A server that refuses also closes; which of the two a library tells is chance.
         softly

@@ -21,6 +21,11 @@ enum Example {
     this.title = title;
   }
 
+  /** All examples in the full suite; otherwise those that are quick to build. */
+  static List<Example> tested() {
+    return Boolean.getBoolean("suite.full") ? List.of(values()) : List.of(JAVA, GO);
+  }
+
   String answer() {
     return "Hello from " + title;
   }

@@ -2,6 +2,7 @@ package dev.natstoken.operator.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.natstoken.operator.FullSuite;
 import dev.natstoken.operator.nats.token.Token;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** What docs/tasks/connect-clients.md says of keys in which the token stands, with real clients. */
 @Tag("nats")
+@FullSuite
 class OneUrlIT extends OnThisMachine {
 
   private static final Token PLAIN = Token.of("the-only-token-0123456789");

@@ -2,6 +2,7 @@ package dev.natstoken.operator.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.natstoken.operator.FullSuite;
 import dev.natstoken.operator.api.NatsTokenAuth;
 import dev.natstoken.operator.desired.SecretTemplate;
 import dev.natstoken.operator.desired.SecretTemplate.Result.FilledIn;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What docs/examples/templates.yaml makes, read by the programs that it is for. */
 @Tag("nats")
+@FullSuite
 class TemplatesIT {
 
   private static final Path EXAMPLE = Path.of("docs/examples/templates.yaml");

@@ -2,12 +2,14 @@ package dev.natstoken.operator.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.natstoken.operator.FullSuite;
 import dev.natstoken.operator.api.NatsTokenAuthSpec;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 
 /** A replicated stream under traffic while its servers go to an older nats-server and back. */
 @EndToEnd
+@FullSuite
 class JetStreamVersionE2E {
 
   private static final int SERVERS = 3;

@@ -2,6 +2,7 @@ package dev.natstoken.operator.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.natstoken.operator.FullSuite;
 import dev.natstoken.operator.SecretText;
 import dev.natstoken.operator.TakesLong;
 import dev.natstoken.operator.clients.ClientLibrary;
@@ -40,6 +41,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @EndToEnd
 @Execution(ExecutionMode.SAME_THREAD) // One fault at a time.
 @TakesLong
+@FullSuite
 class LoginHistoriesE2E {
 
   private static final int SERVERS = 3;

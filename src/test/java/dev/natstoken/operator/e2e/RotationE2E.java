@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.SoftAssertions.assertSoftly;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
+import dev.natstoken.operator.FullSuite;
 import dev.natstoken.operator.InThread;
 import dev.natstoken.operator.api.NatsTokenAuthStatus;
 import dev.natstoken.operator.clients.ClientLibrary;
@@ -26,20 +27,17 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/**
- * A rotation under the traffic of real clients with the default options of their libraries. The
- * last one, when the tests that go on beside those of the cluster are over, too.
- */
+/** A rotation under the traffic of real clients with the default options of their libraries. */
 @EndToEnd
 @Isolated("It counts lost requests, and what runs beside it costs some.")
 @Order(Integer.MAX_VALUE)
+@FullSuite
 class RotationE2E {
 
   /**
@@ -76,11 +74,6 @@ class RotationE2E {
       Stream.of(System.getProperty("rotation.replicas", "1,3").split(","))
           .map(Integer::valueOf)
           .toList();
-
-  @BeforeAll
-  static void awaitTheOtherTests() {
-    OtherTests.awaitEnd();
-  }
 
   /** Side by side, for each waits most of its time. */
   @Test

@@ -3,6 +3,7 @@ package dev.natstoken.operator.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.natstoken.operator.FullSuite;
 import dev.natstoken.operator.api.NatsTokenAuthSpec;
 import dev.natstoken.operator.clients.ClientLibrary;
 import dev.natstoken.operator.clients.ClientProcess;
@@ -22,7 +23,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +31,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** Another nats-server by spec.version, up and down, under the traffic of real clients. */
 @EndToEnd
 @Isolated("It counts lost requests, and what runs beside it costs some.")
+@FullSuite
 class VersionChangeE2E {
 
   private static final int SERVERS = 3;
@@ -43,11 +44,6 @@ class VersionChangeE2E {
 
   private final InstalledOperator operator = InstalledOperator.get();
   @TempDir Path folder;
-
-  @BeforeAll
-  static void awaitTheOtherTests() {
-    OtherTests.awaitEnd();
-  }
 
   @Test
   void clientsAreServedWhileTheServersGoToANewVersionAndBack(TestReporter reporter)

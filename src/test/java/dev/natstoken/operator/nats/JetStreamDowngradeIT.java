@@ -3,6 +3,7 @@ package dev.natstoken.operator.nats;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.natstoken.operator.FullSuite;
 import dev.natstoken.operator.nats.config.GoldenConfigs;
 import io.nats.client.Connection;
 import io.nats.client.JetStreamApiException;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What an older nats-server makes of the streams that a newer one wrote. */
 @Tag("nats")
+@FullSuite
 class JetStreamDowngradeIT {
 
   private static final Path NEW = RunningServer.programs().get(0);

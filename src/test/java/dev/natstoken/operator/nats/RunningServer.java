@@ -41,13 +41,16 @@ public final class RunningServer implements AutoCloseable {
     this.endpoint = endpoint;
   }
 
-  /** Programs of the versions that are tested, from the folder given by {@code tools.bin}. */
+  /**
+   * The tested servers, newest first. The full suite adds one between the default and the oldest.
+   */
   public static List<Path> programs() {
     Path bin = Path.of(System.getProperty("tools.bin", "tools.bin-is-not-set"));
+    Path newest = bin.resolve("nats-server");
+    Path old = bin.resolve("nats-server-" + System.getProperty("nats.old"));
+    Path oldest = bin.resolve("nats-server-" + System.getProperty("nats.oldest"));
     List<Path> programs =
-        List.of(
-            bin.resolve("nats-server"),
-            bin.resolve("nats-server-" + System.getProperty("nats.old", "")));
+        Boolean.getBoolean("suite.full") ? List.of(newest, old, oldest) : List.of(newest, oldest);
     assertThat(programs).as("run this through dev/test nats").allMatch(Files::isExecutable);
     return programs;
   }
