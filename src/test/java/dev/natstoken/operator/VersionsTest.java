@@ -62,14 +62,17 @@ class VersionsTest {
   }
 
   @Test
-  void theReadmeNamesWhatTheTestsRun() throws IOException {
-    String tested =
-        "%s by default; tested with that and %s, on\nKubernetes %s,"
-            .formatted(
-                required(NATS, "github.com/nats-io/nats-server/v2"),
-                one(OTHERS, "NATS_SERVER_OLD=(\\S+)"),
-                required(KUBERNETES, "k8s.io/kubernetes"));
-    assertThat(Path.of("README.md")).content().contains(tested);
+  void theChartAndTheSupportPageMatchTheTestedKubernetesVersions() throws IOException {
+    List<String> versions = List.of(one(OTHERS, "KUBERNETES_VERSIONS=\"(.*)\"").split(" "));
+    String standard = required(KUBERNETES, "k8s.io/kubernetes");
+    assertThat(versions).contains(standard);
+    assertThat(versions.getFirst())
+        .startsWith(one(VALUES.resolveSibling("Chart.yaml"), "kubeVersion: \\D*(1\\.\\d+\\.)"));
+    assertThat(Path.of("docs/reference/support.md"))
+        .content()
+        .contains(
+            "| %s |".formatted(String.join(", ", versions)),
+            "| %s, %s, %s |".formatted(versions.getFirst(), standard, versions.getLast()));
   }
 
   @Test
@@ -77,35 +80,23 @@ class VersionsTest {
     assertThat(Path.of("docs/reference/support.md"))
         .content()
         .contains(
-            "| %s (the default) and %s |"
+            "| %s (the default), %s and %s |"
                 .formatted(
                     required(NATS, "github.com/nats-io/nats-server/v2"),
-                    one(OTHERS, "NATS_SERVER_OLD=(\\S+)")),
-            "| Kubernetes | " + required(KUBERNETES, "k8s.io/kubernetes") + ",",
+                    one(OTHERS, "NATS_SERVER_OLD=(\\S+)"),
+                    one(OTHERS, "NATS_SERVER_OLDEST=(\\S+)")),
             "| Helm | %s, %s and %s |"
                 .formatted(
                     required(PROGRAMS, "helm.sh/helm/v3"),
                     required(KUBERNETES, "helm.sh/helm/v4"),
                     required(PROGRAMS, "helm.sh/helm/v4")),
-            "its CRDs of " + one(OTHERS, "PROMETHEUS_OPERATOR=(\\S+)"),
+            "CRDs of " + one(OTHERS, "PROMETHEUS_OPERATOR=(\\S+)"),
             "source-controller %s, kustomize-controller %s"
                 .formatted(
                     required(FLUX, "github.com/fluxcd/source-controller"),
                     required(FLUX, "github.com/fluxcd/kustomize-controller")),
             externalSecrets(),
             "| Reloader | " + one(OTHERS, "RELOADER=(\\S+)") + " |");
-  }
-
-  @Test
-  void theGuideNamesTheExternalSecretsOfTheTests() throws IOException {
-    assertThat(Path.of("docs/tasks/integrations.md")).content().contains(externalSecrets());
-  }
-
-  @Test
-  void theGuideNamesTheReloaderOfTheTests() throws IOException {
-    assertThat(Path.of("docs/tasks/integrations.md"))
-        .content()
-        .contains("Reloader " + one(OTHERS, "RELOADER=(\\S+)"));
   }
 
   @Test
@@ -119,16 +110,9 @@ class VersionsTest {
   }
 
   private static String externalSecrets() throws IOException {
-    return "the controller of %s under the CRDs of %s"
+    return "Controller %s with CRDs of %s"
         .formatted(
             one(OTHERS, "EXTERNAL_SECRETS=(\\S+)"), one(OTHERS, "EXTERNAL_SECRETS_CRDS=(\\S+)"));
-  }
-
-  @Test
-  void theDocumentationNamesTheOlderServerOfTheTests() throws IOException {
-    assertThat(Path.of("docs/operations/manage-operator.md"))
-        .content()
-        .contains("the default version and " + one(OTHERS, "NATS_SERVER_OLD=(\\S+)"));
   }
 
   @Test
@@ -148,7 +132,7 @@ class VersionsTest {
   @Test
   void whoeverBuildsIsToldOfTheGoThatIsNeeded() throws IOException {
     String go = one(KUBERNETES, "(?m)^go (\\d+\\.\\d+)");
-    for (String file : List.of("README.md", "CONTRIBUTING.md", "dev/tools")) {
+    for (String file : List.of("README.md", "CONTRIBUTING.md", "dev/prerequisites.sh")) {
       assertThat(one(Path.of(file), "Go (\\d+\\.\\d+)")).as("in %s", file).isEqualTo(go);
     }
   }

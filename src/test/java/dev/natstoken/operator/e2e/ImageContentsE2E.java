@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -42,6 +43,17 @@ class ImageContentsE2E {
                 .content()
                 .contains("Package: libc6\n")
                 .containsPattern("\nVersion: "));
+  }
+
+  @Test
+  void imageAndJarContainTheirLicenses() throws IOException {
+    try (var jar = FileSystems.newFileSystem(IMAGE.resolve("operator/nats-token-operator.jar"))) {
+      for (String name : List.of("LICENSE", "NOTICE")) {
+        assertThat(IMAGE.resolve("operator/" + name)).hasSameBinaryContentAs(Path.of(name));
+        assertThat(jar.getPath("META-INF", name)).hasSameBinaryContentAs(Path.of(name));
+      }
+    }
+    assertThat(IMAGE.resolve("java/legal/java.base")).isNotEmptyDirectory();
   }
 
   private static List<Path> files(String folder) throws IOException {
