@@ -108,3 +108,9 @@ imagePullSecrets:
 {{- .Values.watchNamespaces | default (list .Release.Namespace) | join "," }}
 {{- end }}
 {{- end }}
+
+{{/* Non-empty if the admission policy is enabled but the target Kubernetes version has no API for it. */}}
+{{- define "nats-token-operator.policyOmitted" -}}
+{{- $supported := or (.Capabilities.APIVersions.Has "admissionregistration.k8s.io/v1/ValidatingAdmissionPolicy") (semverCompare ">=1.30.0-0" .Capabilities.KubeVersion.Version) }}
+{{- if and .Values.admissionPolicy.enabled (not $supported) }}true{{ end }}
+{{- end }}

@@ -3,7 +3,7 @@ Who writes a NatsTokenAuth must not learn through it what they may not read, nor
 they may not touch. Only what is newly named is asked about: what was there before stays as it is, so
 that a resource can be labelled, scaled and applied again by anybody who may write it.
 */}}
-{{- if and .Values.admissionPolicy.enabled (or (.Capabilities.APIVersions.Has "admissionregistration.k8s.io/v1/ValidatingAdmissionPolicy") (semverCompare ">=1.30.0-0" .Capabilities.KubeVersion.Version)) }}
+{{- if and .Values.admissionPolicy.enabled (not (include "nats-token-operator.policyOmitted" .)) }}
 {{- $name := include "nats-token-operator.clusterName" . }}
 {{- $secrets := dict "token.existingSecret.name" "token" "tls.secretName" "certificate" "tls.routes.secretName" "routes" "serverRef.caSecretName" "authority" }}
 apiVersion: admissionregistration.k8s.io/v1

@@ -105,6 +105,10 @@ spec:
             - name: OPERATOR_TROUBLESHOOTING_URL
               value: {{ . | quote }}
             {{- end }}
+            {{- if include "nats-token-operator.policyOmitted" . }}
+            - name: OPERATOR_ADMISSION_POLICY
+              value: {{ include "nats-token-operator.clusterName" . | quote }}
+            {{- end }}
             - name: OPERATOR_PROBE_PORT
               value: {{ .Values.probePort | quote }}
             - name: OPERATOR_LOG_LEVEL

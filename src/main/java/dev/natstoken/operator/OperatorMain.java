@@ -98,6 +98,7 @@ public final class OperatorMain {
       System.exit(1);
     }
     HeapTrimmer.start();
+    config.admissionPolicy().ifPresent(name -> new AdmissionPolicyCheck(client, name).start());
     log.info(
         "Watching {}",
         config.watchNamespaces().isEmpty() ? "all namespaces" : config.watchNamespaces());

@@ -38,6 +38,8 @@ import java.util.stream.Stream;
  *     without having been asked to, as after an upgrade of the operator; 5 by default, 0 for any
  * @param troubleshootingUrl OPERATOR_TROUBLESHOOTING_URL: where people find
  *     docs/troubleshooting.md, to whose headings Events lead; none by default
+ * @param admissionPolicy OPERATOR_ADMISSION_POLICY: name of a separately installed admission
+ *     policy; the operator warns while it is missing. None by default
  */
 public record OperatorConfig(
     String namespace,
@@ -55,7 +57,8 @@ public record OperatorConfig(
     boolean watchSecrets,
     int resourceMetrics,
     int rollsAtOnce,
-    Optional<String> troubleshootingUrl) {
+    Optional<String> troubleshootingUrl,
+    Optional<String> admissionPolicy) {
 
   /** What tells this installation from others of the Kubernetes cluster; all its pods share it. */
   public String installation() {
@@ -84,7 +87,8 @@ public record OperatorConfig(
         env.flag("OPERATOR_WATCH_SECRETS", true),
         env.count("OPERATOR_RESOURCE_METRICS", 500),
         env.count("OPERATOR_ROLLS_AT_ONCE", 5),
-        env.page("OPERATOR_TROUBLESHOOTING_URL"));
+        env.page("OPERATOR_TROUBLESHOOTING_URL"),
+        Optional.of(env.text("OPERATOR_ADMISSION_POLICY", "")).filter(s -> !s.isEmpty()));
   }
 
   private record Environment(Map<String, String> values) {

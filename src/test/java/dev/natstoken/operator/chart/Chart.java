@@ -19,6 +19,11 @@ final class Chart {
 
   private Chart() {}
 
+  /** Whether the Kubernetes version under test serves ValidatingAdmissionPolicy v1. */
+  static boolean supportsAdmissionPolicy() {
+    return !System.getProperty("kubernetes.version", "").startsWith("1.29.");
+  }
+
   static List<String> valuesLines() {
     return read(FOLDER.resolve("values.yaml")).lines().toList();
   }

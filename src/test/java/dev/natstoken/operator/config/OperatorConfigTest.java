@@ -32,6 +32,7 @@ class OperatorConfigTest {
           true,
           500,
           5,
+          Optional.empty(),
           Optional.empty());
 
   @Test
@@ -60,6 +61,7 @@ class OperatorConfigTest {
                     entry("OPERATOR_WATCH_SECRETS", blank),
                     entry("OPERATOR_RESOURCE_METRICS", blank),
                     entry("OPERATOR_ROLLS_AT_ONCE", blank),
+                    entry("OPERATOR_ADMISSION_POLICY", blank),
                     entry("OPERATOR_TROUBLESHOOTING_URL", blank))))
         .isEqualTo(DEFAULTS);
   }
@@ -84,6 +86,7 @@ class OperatorConfigTest {
                     entry("OPERATOR_WATCH_SECRETS", "false"),
                     entry("OPERATOR_RESOURCE_METRICS", "7"),
                     entry("OPERATOR_ROLLS_AT_ONCE", "2"),
+                    entry("OPERATOR_ADMISSION_POLICY", "policy"),
                     entry("OPERATOR_TROUBLESHOOTING_URL", "https://docs.example.com/t/"))))
         .isEqualTo(
             new OperatorConfig(
@@ -102,7 +105,8 @@ class OperatorConfigTest {
                 false,
                 7,
                 2,
-                Optional.of("https://docs.example.com/t/")));
+                Optional.of("https://docs.example.com/t/"),
+                Optional.of("policy")));
   }
 
   @ParameterizedTest
