@@ -1,5 +1,5 @@
-# The token of a NATS in the namespace messaging, for clients in the namespace shop. The operator must
-# watch both. A client in shop takes url and token from the Secret orders-nats.
+# Runs NATS in the namespace messaging and copies its token to the Secret orders-nats in shop.
+# The operator must watch both namespaces.
 apiVersion: v1
 kind: Namespace
 metadata:

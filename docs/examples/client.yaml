@@ -1,10 +1,10 @@
-# Clients that answer on the subject greet. All they need to know is the name of the Secret.
+# A client that replies to requests on the subject greet.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: greeter
 spec:
-  replicas: 2 # one answers while the other restarts
+  replicas: 2 # one replies while the other restarts
   selector:
     matchLabels:
       app: greeter
@@ -18,12 +18,12 @@ spec:
           image: natsio/nats-box:0.19.7
           command: [nats, reply, greet, "Hello, {{Request}}"]
           env:
-            - name: NATS_URL # every server, with the token
+            - name: NATS_URL # server URLs, including the token
               valueFrom:
                 secretKeyRef:
                   name: orders-nats-token
                   key: url
-            - name: XDG_CONFIG_HOME # the program wants a home, and this user has none
+            - name: XDG_CONFIG_HOME # the NATS CLI needs this because the user has no home directory
               value: /tmp
           securityContext:
             runAsNonRoot: true

@@ -1,12 +1,12 @@
-# A client of the servers in orders.yaml, made for a namespace with restricted Pod Security. It is
-# the program in clients/go, which answers on the subject greet.
+# Runs the client in clients/go with the token Secret mounted as a volume.
+# Meets the restricted Pod Security Standard.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: greeter
   annotations:
-    # Only for programs that read the token at their start: Stakater Reloader, where it runs,
-    # restarts the pods once for each token. By hand: kubectl rollout restart deploy/greeter
+    # Needed only if the client reads the token once, at startup.
+    # Stakater Reloader, if installed, then restarts the pods once per token.
     configmap.reloader.stakater.com/reload: orders-nats-token-version
 spec:
   replicas: 2
@@ -28,9 +28,9 @@ spec:
           type: RuntimeDefault
       containers:
         - name: greeter
-          image: example.com/greeter:1 # yours
+          image: example.com/greeter:1 # replace with your image
           command: [/greeter]
-          # For a program that wants environment variables. They never change in a running pod.
+          # Alternatively, use environment variables. They update only on restart.
           # env:
           #   - name: NATS_SERVERS
           #     valueFrom: {secretKeyRef: {name: orders-nats-token, key: servers}}
@@ -38,7 +38,7 @@ spec:
           #     valueFrom: {secretKeyRef: {name: orders-nats-token, key: token}}
           volumeMounts:
             - name: nats-token
-              mountPath: /etc/nats-token # without subPath, with which the files never change
+              mountPath: /etc/nats-token # do not use subPath, which prevents updates
               readOnly: true
           securityContext:
             allowPrivilegeEscalation: false

@@ -1,5 +1,5 @@
-# In an ambient mesh of Istio everything comes in at port 15008; with Linkerd at 4143, which then
-# stands here in its place. Beside the NetworkPolicy of the operator: policies add up.
+# Opens the Istio ambient tunnel port, in addition to the operator's NetworkPolicy.
+# For Linkerd, replace 15008 with 4143.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -27,7 +27,7 @@ spec:
             matchLabels: {app.kubernetes.io/name: nats-token-operator}
       ports:
         - {protocol: TCP, port: 15008}
-    # Under this address the kubelet's probes come in, in an ambient mesh of Istio alone.
+    # Istio ambient mode only: the source address of kubelet probes.
     - from: [{ipBlock: {cidr: 169.254.7.127/32}}]
       ports:
         - {protocol: TCP, port: 8222}

@@ -1,5 +1,5 @@
-# A NATS server that wants a token. It stands, ready for use, in the Secret orders-nats-token, and goes
-# where shop-access.yaml asks for it.
+# One NATS server. The operator stores its token in the Secret orders-nats-token.
+# The namespace shop-demo can request a copy; see shop-access.yaml.
 apiVersion: natstoken.dev/v1alpha1
 kind: NatsTokenAuth
 metadata:

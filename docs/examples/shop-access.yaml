@@ -1,4 +1,4 @@
-# The token of orders.yaml for clients in another namespace, in a Secret of the name that client.yaml takes.
+# Copies the token of orders.yaml to the Secret that client.yaml reads. Apply in shop-demo.
 apiVersion: natstoken.dev/v1alpha1
 kind: NatsTokenAccess
 metadata:

@@ -1,5 +1,4 @@
-# Servers whose token Secret also has the token in the forms in which programs read it: keys beside
-# the usual ones, which say the same at every moment.
+# Adds configuration files to the token Secret. They update together with the token.
 apiVersion: natstoken.dev/v1alpha1
 kind: NatsTokenAuth
 metadata:
@@ -8,11 +7,11 @@ spec:
   token:
     secret:
       template:
-        # For a shell, or for a program that reads such a file.
+        # For shells and dotenv libraries.
         .env: |
           NATS_SERVERS='{{servers}}'
           NATS_TOKEN='{{token}}'
-        # For the program nats: nats --context /etc/nats-token/context.json
+        # For the NATS CLI: nats --context /etc/nats-token/context.json
         context.json: |
           {"description": "orders", "url": "{{servers}}", "token": "{{token}}"}
         # For jnats: Options.builder().properties(...)
@@ -23,7 +22,7 @@ spec:
         spring.properties: |
           nats.spring.server={{servers}}
           nats.spring.token={{token}}
-          # Otherwise it writes the token into the log at each start.
+          # Prevents nats-spring from logging the token at startup.
           logging.level.io.nats.spring=warn
         # For quarkus-messaging-nats-jetstream: QUARKUS_CONFIG_LOCATIONS=/etc/nats-token/quarkus.properties
         quarkus.properties: |

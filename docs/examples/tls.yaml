@@ -1,6 +1,5 @@
-# Servers with TLS and a certificate of cert-manager. The Issuer is yours; it has to be one that
-# signs names inside of the Kubernetes cluster, such as a CA Issuer. For another resource or namespace change
-# "orders" and "shop" in all names.
+# NATS servers with a cert-manager certificate. Requires an Issuer named ca that can sign
+# cluster-internal names. Replace "orders" and "shop" with your resource name and namespace.
 apiVersion: cert-manager.io/v1
 kind: Certificate
 metadata:
@@ -14,7 +13,7 @@ spec:
   dnsNames:
     - orders-nats.shop.svc
     - "*.orders-nats-headless.shop.svc"
-  usages: # client auth is for routes and verifyClients
+  usages: # routes and verifyClients require client auth
     - digital signature
     - key encipherment
     - server auth

@@ -1,5 +1,5 @@
-# A token of your own, for example from External Secrets. The operator reads this Secret and follows
-# it; clients use orders-nats-token as ever.
+# Uses the token from your Secret my-nats-token. Updating that Secret starts a rotation.
+# Clients still read orders-nats-token.
 apiVersion: natstoken.dev/v1alpha1
 kind: NatsTokenAuth
 metadata:

@@ -1,5 +1,5 @@
-# For the ConfigMap argocd-cm of Argo CD: how healthy a NatsTokenAuth is, and a button that rotates its
-# token. The status has kstatus format. A resource that is being deleted is Progressing by itself.
+# Merge into the argocd-cm ConfigMap to add a health check and a rotation action for NatsTokenAuth.
+# Argo CD itself reports a terminating resource as Progressing.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -36,7 +36,7 @@ data:
   resource.customizations.actions.natstoken.dev_NatsTokenAuth: |
     discovery.lua: |
       local token = (obj.spec or {}).token or {}
-      -- The operator makes no tokens where the user brings them.
+      -- The operator cannot rotate a user-provided token.
       return {rotate = {
         displayName = "Rotate the token",
         iconClass = "fa fa-fw fa-key",

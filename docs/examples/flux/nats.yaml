@@ -1,5 +1,4 @@
-# For Flux: the CRD, the operator and the servers out of one git repository, each only when what it
-# needs is ready.
+# Deploys the CRDs, the operator and the servers from one Git repository, in that order.
 apiVersion: source.toolkit.fluxcd.io/v1
 kind: GitRepository
 metadata:
@@ -7,12 +6,12 @@ metadata:
   namespace: flux-system
 spec:
   interval: 1m
-  url: https://git.example.com/nats.git # yours
+  url: https://git.example.com/nats.git # replace with your repository
   ref:
     branch: main
 ---
-# The files in crds/ of this repository. Never pruned: with a CRD, all its resources and their servers
-# would go.
+# The files from crds/. Pruning is disabled, because deleting a CRD deletes all of its resources
+# and their servers.
 apiVersion: kustomize.toolkit.fluxcd.io/v1
 kind: Kustomization
 metadata:
@@ -29,7 +28,7 @@ spec:
   wait: true
   timeout: 1m
 ---
-# What helm template makes of the chart, with crds.enabled=false.
+# The output of helm template with crds.enabled=false.
 apiVersion: kustomize.toolkit.fluxcd.io/v1
 kind: Kustomization
 metadata:
@@ -48,7 +47,7 @@ spec:
   wait: true
   timeout: 3m
 ---
-# NatsTokenAuths. Ready when all servers are ready and proved; failed when one is Stalled.
+# Your NatsTokenAuth resources. The health check fails if one is Stalled.
 apiVersion: kustomize.toolkit.fluxcd.io/v1
 kind: Kustomization
 metadata:

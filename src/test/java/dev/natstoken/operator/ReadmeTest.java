@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class ReadmeTest {
 
   private static final int TWO_SCREENS = 9 * 1024;
-  private static final Pattern YAML = Pattern.compile("(?ms)^```yaml\n(.*?)^```$");
+  private static final Pattern YAML = Pattern.compile("(?ms)^ *```yaml\n(.*?^ *)```$");
 
   private final String readme = read("README.md");
 
@@ -24,8 +24,8 @@ class ReadmeTest {
   }
 
   @Test
-  void theFirstResourceHasEightLines() {
-    assertThat(shown("README.md").get(0).lines()).hasSize(8).contains("kind: NatsTokenAuth");
+  void theFirstResourceHasSixLines() {
+    assertThat(shown("README.md").get(0).lines()).hasSize(6).contains("kind: NatsTokenAuth");
   }
 
   @Test
@@ -39,13 +39,15 @@ class ReadmeTest {
   }
 
   @Test
-  void itNamesTheCommandThatRunsTheTests() {
-    assertThat(readme).contains("`dev/test`");
-    assertThat(Path.of("dev/test")).isExecutable();
+  void firstScreenShowsTheQuickstartAndTestCommands() {
+    for (String command : List.of("dev/quickstart", "dev/test")) {
+      assertThat(readme.lines().limit(20)).anyMatch(line -> line.startsWith(command + " "));
+      assertThat(Path.of(command)).isExecutable();
+    }
   }
 
   private static List<String> shown(String page) {
-    return YAML.matcher(read(page)).results().map(m -> m.group(1)).toList();
+    return YAML.matcher(read(page)).results().map(m -> m.group(1).stripIndent()).toList();
   }
 
   /** As it stands within a container of a Deployment. */

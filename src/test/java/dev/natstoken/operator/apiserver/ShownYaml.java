@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /** What the documentation shows of YAML. */
 final class ShownYaml {
 
-  private static final Pattern BLOCK = Pattern.compile("(?ms)^```yaml\n(.*?)^```$");
+  private static final Pattern BLOCK = Pattern.compile("(?ms)^ *```yaml\n(.*?^ *)```$");
   private static final Pattern SEPARATOR = Pattern.compile("(?m)^---$");
 
   private ShownYaml() {}
@@ -33,7 +33,10 @@ final class ShownYaml {
   }
 
   private static Stream<String> shown(String text) {
-    return BLOCK.matcher(text).results().flatMap(block -> SEPARATOR.splitAsStream(block.group(1)));
+    return BLOCK
+        .matcher(text)
+        .results()
+        .flatMap(block -> SEPARATOR.splitAsStream(block.group(1).stripIndent()));
   }
 
   static String read(Path file) {
