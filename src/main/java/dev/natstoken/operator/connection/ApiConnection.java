@@ -66,6 +66,7 @@ public final class ApiConnection {
    * @param clock that its answers set
    */
   public static KubernetesClientBuilder client(Config config, FreshLease lease, ServerClock clock) {
+    ProxyBypass.apply(config);
     return new KubernetesClientBuilder()
         .withConfig(config)
         .withTaskExecutor(Executors.newVirtualThreadPerTaskExecutor())
