@@ -1,5 +1,6 @@
 package dev.natstoken.operator.events;
 
+import dev.natstoken.operator.outcome.NamespaceDeletion;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.EventBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -44,7 +45,9 @@ public final class EventPublisher {
       try {
         write(event);
       } catch (KubernetesClientException e) {
-        log.warn("Event {} could not be written: {}", reason, e.getMessage());
+        if (!NamespaceDeletion.caused(e.getStatus())) {
+          log.warn("Event {} could not be written: {}", reason, e.getMessage());
+        }
       } catch (IllegalStateException | RejectedExecutionException e) {
         // From a client that is closed, or about to be: nobody is left to tell.
         log.debug("Event {} comes too late, the program ends: {}", reason, e.getMessage());

@@ -1,7 +1,9 @@
 package dev.natstoken.operator.kube;
 
 import dev.natstoken.operator.api.NatsTokenAuth;
+import dev.natstoken.operator.outcome.NamespaceDeletion;
 import dev.natstoken.operator.outcome.Problem;
+import dev.natstoken.operator.outcome.StoppedException;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseSpec;
@@ -112,6 +114,9 @@ public final class NamespaceLeases extends AbstractEventSource<Lease, NatsTokenA
     try {
       return decide(namespace, before);
     } catch (KubernetesClientException e) {
+      if (NamespaceDeletion.caused(e.getStatus())) {
+        throw new StoppedException();
+      }
       boolean forbidden = e.getCode() == HttpURLConnection.HTTP_FORBIDDEN;
       if (forbidden && !warned.getAndSet(true)) {
         log.warn(

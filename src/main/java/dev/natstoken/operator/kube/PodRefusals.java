@@ -1,5 +1,6 @@
 package dev.natstoken.operator.kube;
 
+import dev.natstoken.operator.outcome.NamespaceDeletion;
 import dev.natstoken.operator.outcome.Problem;
 import dev.natstoken.operator.outcome.Reason;
 import io.fabric8.kubernetes.api.model.Event;
@@ -66,7 +67,8 @@ public final class PodRefusals {
         .max(
             Comparator.comparing((Event e) -> Instant.parse(e.getLastTimestamp()))
                 .thenComparing(e -> REFUSED.equals(e.getReason())))
-        .filter(e -> REFUSED.equals(e.getReason()));
+        .filter(e -> REFUSED.equals(e.getReason()))
+        .filter(e -> !NamespaceDeletion.isReportedIn(e.getMessage()));
   }
 
   private static boolean isYoung(Event event, Instant now) {

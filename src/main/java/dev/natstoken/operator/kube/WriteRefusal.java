@@ -1,8 +1,10 @@
 package dev.natstoken.operator.kube;
 
+import dev.natstoken.operator.outcome.NamespaceDeletion;
 import dev.natstoken.operator.outcome.Problem;
 import dev.natstoken.operator.outcome.ProblemException;
 import dev.natstoken.operator.outcome.Reason;
+import dev.natstoken.operator.outcome.StoppedException;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
 import java.util.Optional;
@@ -38,6 +40,9 @@ public final class WriteRefusal {
 
   /** What to throw for this answer. */
   static RuntimeException thrown(KubernetesClientException e) {
+    if (NamespaceDeletion.caused(e.getStatus())) {
+      return new StoppedException();
+    }
     return of(e).<RuntimeException>map(ProblemException::new).orElse(e);
   }
 

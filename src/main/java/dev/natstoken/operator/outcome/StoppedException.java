@@ -1,11 +1,14 @@
 package dev.natstoken.operator.outcome;
 
-/** The operator stops and its caches show nothing any more; nothing may be concluded from them. */
+/**
+ * Ends a reconciliation without a status update or retry. Either the operator is shutting down and
+ * its caches are empty, or the namespace is being deleted.
+ */
 public final class StoppedException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
 
   public StoppedException() {
-    super("the operator stops", null, false, false);
+    super("reconciliation stopped", null, false, false);
   }
 }

@@ -186,7 +186,7 @@ public final class NatsTokenAuthReconciler implements Reconciler<NatsTokenAuth> 
           ? UpdateControl.noUpdate()
           : converge(resource, context);
     } catch (StoppedException e) {
-      // The next operator goes on from what the API server has.
+      // Either the next operator resumes, or the resource is deleted with its namespace.
       return UpdateControl.noUpdate();
     }
   }

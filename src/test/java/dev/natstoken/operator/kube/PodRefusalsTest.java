@@ -69,6 +69,16 @@ class PodRefusalsTest {
         .isEmpty();
   }
 
+  @Test
+  void podsRejectedInATerminatingNamespaceAreNotReported() {
+    Instant now = Instant.parse("2026-01-02T03:04:05Z");
+    Event rejected = event("FailedCreate", now);
+    rejected.setMessage(
+        "unable to create new content in namespace shop because it is being terminated");
+
+    assertThat(PodRefusals.newest(SET, List.of(rejected), now)).isEmpty();
+  }
+
   private static Event event(String reason, Instant last) {
     return new EventBuilder(event("statefulset-controller", "set-uid"))
         .withReason(reason)

@@ -113,7 +113,7 @@ public final class NatsTokenAccessReconciler implements Reconciler<NatsTokenAcce
     } catch (TryAgainException e) {
       return again(SOON);
     } catch (StoppedException e) {
-      // The next operator goes on from what the API server has.
+      // Either the next operator resumes, or the resource is deleted with its namespace.
       return UpdateControl.noUpdate();
     }
   }
