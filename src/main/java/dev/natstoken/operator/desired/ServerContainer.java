@@ -22,9 +22,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The container in which nats-server runs. */
-final class ServerContainer {
+public final class ServerContainer {
 
-  private static final String NAME = "nats";
+  public static final String NAME = "nats";
 
   /** What is left of a memory limit for what Go does not count. */
   private static final BigDecimal OF_THE_LIMIT = new BigDecimal("0.9");

@@ -238,6 +238,8 @@ public final class LeanReading {
     PodStatus lean = new PodStatus();
     lean.setPodIP(status.getPodIP());
     lean.setConditions(given(status.getConditions()));
+    lean.setInitContainerStatuses(
+        given(status.getInitContainerStatuses()).stream().map(LeanReading::lean).toList());
     lean.setContainerStatuses(
         given(status.getContainerStatuses()).stream().map(LeanReading::lean).toList());
     return SharedEmpties.in(lean);

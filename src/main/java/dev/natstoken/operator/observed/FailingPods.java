@@ -1,6 +1,7 @@
 package dev.natstoken.operator.observed;
 
 import dev.natstoken.operator.desired.ExporterContainer;
+import dev.natstoken.operator.desired.ServerContainer;
 import dev.natstoken.operator.outcome.Problem;
 import dev.natstoken.operator.outcome.Reason;
 import io.fabric8.kubernetes.api.model.ContainerState;
@@ -12,6 +13,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -33,6 +35,13 @@ public final class FailingPods {
           "CreateContainerConfigError",
           "CreateContainerError");
 
+  /**
+   * Waiting reasons of a normal start. Any other reason is reported, since runtimes add their own.
+   */
+  private static final Set<String> STARTING = Set.of("", "ContainerCreating", "PodInitializing");
+
+  private static final Pattern IMAGE_ERROR = Pattern.compile("Image|Registry|Signature");
+
   private FailingPods() {}
 
   /** A pod of ours that has been failing for a while. */
@@ -50,7 +59,19 @@ public final class FailingPods {
     return failing(pods).findFirst().map(Failure::sentence);
   }
 
+  /** The first error of a pod in attach mode, as soon as it occurs. */
+  public static Optional<String> waitingInAttached(Collection<Pod> pods) {
+    return failing(pods).findFirst().map(Failure::sentenceOfAttached);
+  }
+
+  /** Whether a rollout may skip or replace the pod. A single failed attempt is not enough. */
   static boolean fails(Pod pod) {
+    return pod.getStatus() != null
+        && pod.getStatus().getContainerStatuses().stream()
+            .anyMatch(c -> FAILING.contains(waitingReason(c)));
+  }
+
+  static boolean reportsError(Pod pod) {
     return failure(pod).isPresent();
   }
 
@@ -85,53 +106,60 @@ public final class FailingPods {
     if (pod.getStatus() == null) {
       return Optional.empty();
     }
-    return pod.getStatus().getContainerStatuses().stream()
-        .filter(c -> waits(c.getState()))
+    return Stream.concat(
+            pod.getStatus().getInitContainerStatuses().stream(),
+            pod.getStatus().getContainerStatuses().stream())
+        .filter(c -> !STARTING.contains(waitingReason(c)))
         .findFirst()
         .map(c -> new Failure(pod, c));
   }
 
-  private static boolean waits(ContainerState state) {
-    return state != null
-        && state.getWaiting() != null
-        && state.getWaiting().getReason() != null
-        && FAILING.contains(state.getWaiting().getReason());
+  private static String waitingReason(ContainerStatus container) {
+    return Optional.ofNullable(container.getState())
+        .map(ContainerState::getWaiting)
+        .map(ContainerStateWaiting::getReason)
+        .orElse("");
   }
 
   private record Failure(Pod pod, ContainerStatus container) {
 
     String sentence() {
-      boolean exporter = ExporterContainer.NAME.equals(container.getName());
-      return start(exporter ? " of its exporter" : "")
-          + (exporter
-              ? advice(
-                  "Check spec.monitoring.exporter, its repository and version, or disable it",
-                  "Check spec.monitoring.exporter")
-              : advice("Check spec.version and spec.image", "Check spec.pod and spec.image"));
+      return switch (container.getName()) {
+        case ServerContainer.NAME ->
+            describe("Check spec.version and spec.image", "Check spec.pod and spec.image");
+        case ExporterContainer.NAME ->
+            describe(
+                "Check the repository and version in spec.monitoring.exporter, or disable the exporter",
+                "Check spec.monitoring.exporter");
+        default ->
+            describe(
+                "Check the image of this injected container",
+                "Check the webhook that injects this container");
+      };
     }
 
     String sentenceOfAttached() {
-      return start(" of its container " + container.getName())
-          + advice("Check its image in the StatefulSet", "Check the StatefulSet");
+      return describe("Check its image in the StatefulSet", "Check the StatefulSet");
     }
 
-    private String start(String whose) {
-      return "Pod "
-          + pod.getMetadata().getName()
-          + " does not start: "
-          + waiting().getReason()
-          + whose
-          + ". ";
+    private String describe(String forImage, String forContainer) {
+      return "Pod %s cannot start: %s in container %s. %s"
+          .formatted(
+              pod.getMetadata().getName(),
+              waiting().getReason(),
+              container.getName(),
+              advice(forImage, forContainer));
     }
 
     private String advice(String forImage, String forContainer) {
       if (waiting().getReason().startsWith("CrashLoop")) {
         return "See its log (kubectl logs --previous -c " + container.getName() + ")";
-      } else if (waiting().getReason().startsWith("CreateContainer")
-          && waiting().getMessage() != null) {
-        return "The node says " + Problem.reported(waiting().getMessage()) + ". " + forContainer;
+      } else if (IMAGE_ERROR.matcher(waiting().getReason()).find()) {
+        return forImage;
       }
-      return forImage;
+      return waiting().getMessage() == null
+          ? forContainer
+          : "The kubelet reports " + Problem.reported(waiting().getMessage()) + ". " + forContainer;
     }
 
     private ContainerStateWaiting waiting() {

@@ -12,7 +12,7 @@ public final class StartingPods {
   public static boolean isOnItsWay(Pod pod) {
     return pod.getMetadata().getDeletionTimestamp() == null
         && !Rollout.isReady(pod)
-        && !FailingPods.fails(pod)
+        && !FailingPods.reportsError(pod)
         && UnschedulablePods.waiting(List.of(pod)).isEmpty();
   }
 }

@@ -15,6 +15,7 @@ import dev.natstoken.operator.kube.Watches;
 import dev.natstoken.operator.nats.tls.Authorities;
 import dev.natstoken.operator.observed.Configurations;
 import dev.natstoken.operator.observed.Expectation;
+import dev.natstoken.operator.observed.FailingPods;
 import dev.natstoken.operator.observed.LatePods;
 import dev.natstoken.operator.observed.Lookalikes;
 import dev.natstoken.operator.observed.Observation;
@@ -22,6 +23,7 @@ import dev.natstoken.operator.observed.Progress;
 import dev.natstoken.operator.observed.ReachedBefore;
 import dev.natstoken.operator.observed.SeenServers;
 import dev.natstoken.operator.observed.Stragglers;
+import dev.natstoken.operator.observed.UnschedulablePods;
 import dev.natstoken.operator.outcome.Problem;
 import dev.natstoken.operator.outcome.ProblemException;
 import dev.natstoken.operator.proof.Prover;
@@ -241,7 +243,9 @@ final class AttachedServersPass {
             Optional.of(NO_OVERLAP),
             roll.hindrance().map(RollHindrance::note),
             configuration.note(),
-            LatePods.waiting(roll.servers().pods(), about.now()))
+            FailingPods.waitingInAttached(roll.servers().pods())
+                .or(() -> UnschedulablePods.waiting(roll.servers().pods()))
+                .or(() -> LatePods.waiting(roll.servers().pods(), about.now())))
         .flatMap(Optional::stream)
         .collect(Collectors.joining("; "));
   }

@@ -172,7 +172,7 @@ final class ReadyRules {
         + " servers ready on the newest configuration"
         + (seen.unseen() ? "; the StatefulSet controller has yet to see the newest set" : "")
         + (seen.wanted() == 1 && seen.ready() == 0
-            ? "; clients are cut off while the only one restarts"
+            ? "; clients cannot connect until the server is ready"
             : "")
         + (seen.proof() instanceof Proof.Failed
             ? "; one answers otherwise than it should: see Verified"

@@ -53,6 +53,27 @@ class AttachIT {
   }
 
   @Test
+  void failedImagePullIsNamedBeforeTheResourceStalls() {
+    try (Attached attached = Attached.installed()) {
+      attached.namespace().servers().failToStart("nats-0");
+      attached.start();
+
+      var resource =
+          attached
+              .namespace()
+              .awaitUntil(
+                  "Ready names the pod",
+                  r ->
+                      Reported.condition(r, Conditions.READY)
+                          .filter(c -> c.getMessage().contains("Pod nats-0"))
+                          .isPresent());
+
+      assertThat(Reported.condition(resource, Conditions.READY).orElseThrow().getMessage())
+          .contains("ImagePullBackOff");
+    }
+  }
+
+  @Test
   void aNewTokenIsPublishedAtOnceAndTheServersFollow() throws IOException {
     try (Attached attached = Attached.serving()) {
       TestNamespace namespace = attached.namespace();

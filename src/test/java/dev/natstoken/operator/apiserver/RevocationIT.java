@@ -180,7 +180,7 @@ class RevocationIT {
               "it fails",
               r ->
                   Reported.condition(r, "Ready")
-                      .filter(c -> c.getMessage().contains("orders-nats-2 does not start"))
+                      .filter(c -> c.getMessage().contains("orders-nats-2 cannot start"))
                       .isPresent());
       servers
           .namespace()

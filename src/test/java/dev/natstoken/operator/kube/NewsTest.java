@@ -35,6 +35,8 @@ class NewsTest {
   @ValueSource(
       strings = {
         "\"containerStatuses\": [{\"state\": {\"waiting\": {\"reason\": \"ImagePullBackOff\"}}}]",
+        "\"containerStatuses\": [{\"state\": {\"waiting\": {\"reason\": \"ErrImagePull\"}}}]",
+        "\"initContainerStatuses\": [{\"state\": {\"waiting\": {\"reason\": \"ErrImagePull\"}}}]",
         "\"conditions\": [{\"type\": \"PodScheduled\", \"status\": \"False\","
             + " \"lastTransitionTime\": \"2026-01-02T03:04:05Z\"}]"
       })

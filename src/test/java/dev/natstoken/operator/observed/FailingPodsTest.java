@@ -36,7 +36,8 @@ class FailingPodsTest {
     assertThat(FailingPods.in(pods, SINCE.plus(FailingPods.PATIENCE))).isEmpty();
     assertThat(FailingPods.waiting(pods))
         .hasValue(
-            "Pod orders-nats-1 does not start: ImagePullBackOff. Check spec.version and spec.image");
+            "Pod orders-nats-1 cannot start: ImagePullBackOff in container nats."
+                + " Check spec.version and spec.image");
   }
 
   @Test
@@ -59,10 +60,41 @@ class FailingPodsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"ContainerCreating", "PodInitializing", "ErrImagePull"})
+  @ValueSource(strings = {"ContainerCreating", "PodInitializing", ""})
   void aPodThatIsStillStartingIsNoProblem(String reason) {
     assertThat(problem(waiting("nats", reason))).isEmpty();
     assertThat(FailingPods.waiting(List.of(waiting("nats", reason)))).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "ErrImagePull",
+        "ImageInspectError",
+        "RegistryUnavailable",
+        "SignatureValidationFailed",
+        "RunContainerError",
+        "PostStartHookError"
+      })
+  void firstFailureIsReportedButDoesNotYetAffectARollout(String reason) {
+    Pod pod = waiting("nats", reason);
+
+    assertThat(FailingPods.waiting(List.of(pod)).orElseThrow()).contains("orders-nats-1", reason);
+    assertThat(FailingPods.in(List.of(pod), SINCE)).isEmpty();
+    assertThat(FailingPods.fails(pod)).isFalse();
+    assertThat(problem(pod)).map(Problem::reason).hasValue(Reason.PodsFailing);
+  }
+
+  @Test
+  void injectedInitContainerIsNamed() {
+    Pod pod = waiting("nats", "PodInitializing");
+    pod.getStatus()
+        .setInitContainerStatuses(
+            waiting("mesh-init", "ErrImagePull").getStatus().getContainerStatuses());
+
+    assertThat(FailingPods.waiting(List.of(pod)).orElseThrow())
+        .contains("mesh-init", "ErrImagePull")
+        .doesNotContain("spec.version");
   }
 
   static Stream<Problem> failures() {
@@ -74,7 +106,7 @@ class FailingPodsTest {
   void anExporterThatDoesNotStartIsNotLookedForInTheImageOfTheServer() {
     for (String reason : List.of("ImagePullBackOff", "CrashLoopBackOff")) {
       assertThat(problem(waiting("exporter", reason)).orElseThrow().message())
-          .contains(reason + " of its exporter")
+          .contains(reason + " in container exporter")
           .doesNotContain("spec.version");
     }
   }

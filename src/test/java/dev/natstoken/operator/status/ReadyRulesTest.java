@@ -171,8 +171,10 @@ class ReadyRulesTest {
     }
 
     @Test
-    void saysThatClientsAreCutOffWhileTheOnlyServerRestarts() {
-      assertThat(message(Observation.of(1, 1).build(), "Ready")).contains("clients are cut off");
+    void singleServerMessageAlsoFitsAFirstInstallation() {
+      assertThat(message(Observation.of(1, 1).build(), "Ready"))
+          .endsWith("; clients cannot connect until the server is ready")
+          .doesNotContain("restart");
     }
   }
 

@@ -46,7 +46,7 @@ class SecondServerReportTest {
     assertThat(condition(status, "Ready").getMessage())
         .startsWith("1 of 1 servers ready")
         .contains("see Verified")
-        .doesNotContain("cut off");
+        .doesNotContain("cannot connect");
   }
 
   @Test
