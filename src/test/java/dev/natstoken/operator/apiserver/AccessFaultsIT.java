@@ -3,6 +3,7 @@ package dev.natstoken.operator.apiserver;
 import static dev.natstoken.operator.apiserver.AccessNamespaces.ACCESS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.natstoken.operator.FullSuite;
 import dev.natstoken.operator.faults.ApiCall;
 import dev.natstoken.operator.faults.FaultyApiServer;
 import dev.natstoken.operator.faults.Injection;
@@ -38,6 +39,7 @@ class AccessFaultsIT {
 
   @ParameterizedTest
   @EnumSource(names = {"SERVER_ERROR", "COMMIT_THEN_504"})
+  @FullSuite
   void eachWriteThatFailsOnceIsMadeGood(Injection fault) {
     try (FaultyApiServer proxy = new FaultyApiServer(ApiServer.get().config());
         AccessNamespaces both = allowed(proxy)) {

@@ -3,6 +3,7 @@ package dev.natstoken.operator.apiserver;
 import static dev.natstoken.operator.apiserver.AccessNamespaces.VERSION;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.natstoken.operator.Suite;
 import dev.natstoken.operator.desired.TokenVersionMap;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -26,7 +27,7 @@ class AccessRestartsIT {
   private static final int ROTATIONS = Integer.getInteger("rotations", 1);
 
   static Stream<Map<String, Object>> specs() {
-    return Stream.of(RotatingServers.spec(2, "1s"), RotatingServers.spec(1, "1s"));
+    return Suite.sample(2, Stream.of(RotatingServers.spec(2, "1s"), RotatingServers.spec(1, "1s")));
   }
 
   @ParameterizedTest

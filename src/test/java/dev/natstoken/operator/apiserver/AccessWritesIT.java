@@ -3,6 +3,7 @@ package dev.natstoken.operator.apiserver;
 import static dev.natstoken.operator.apiserver.AccessNamespaces.ACCESS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.natstoken.operator.FullSuite;
 import dev.natstoken.operator.api.NatsTokenAccess;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.util.List;
@@ -50,6 +51,7 @@ class AccessWritesIT {
   /** With another token, which no server lets in, and without, where all of it follows. */
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
+  @FullSuite
   void anOperatorThatDiesAfterAnyWriteLeavesWhatTheNextOneFinishes(boolean edited) {
     boolean died = true;
     for (int writes = 0; died; writes++) {

@@ -1,6 +1,7 @@
 package dev.natstoken.operator.apiserver;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.natstoken.operator.Suite;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -40,7 +41,7 @@ class AttachedFieldChangesIT {
   }
 
   static Set<String> names() {
-    return specs().keySet();
+    return Suite.isFull() ? specs().keySet() : Set.of("nothing");
   }
 
   @ParameterizedTest

@@ -6,6 +6,7 @@ import static dev.natstoken.operator.apiserver.BroughtCertificates.TLS;
 import static dev.natstoken.operator.apiserver.BroughtCertificates.VERIFY;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.natstoken.operator.FullSuite;
 import dev.natstoken.operator.Reported;
 import dev.natstoken.operator.SecretText;
 import dev.natstoken.operator.TestCertificate;
@@ -107,6 +108,7 @@ class CertificatesIT {
   }
 
   @Test
+  @FullSuite
   void whileAnAuthorityIsReplacedClientsTrustBothAndNoServerLosesItsProof() {
     try (TestNamespace namespace = BroughtCertificates.serving(with(2, "0s", TLS))) {
       String former = caCrt(namespace);
@@ -119,6 +121,7 @@ class CertificatesIT {
   }
 
   @Test
+  @FullSuite
   void anAuthorityThatIsReplacedInARotationHoldsNothingUp() {
     try (TestNamespace namespace = BroughtCertificates.serving(with(2, "1h", TLS));
         RotatingServers servers = new RotatingServers(namespace)) {
@@ -135,6 +138,7 @@ class CertificatesIT {
   }
 
   @Test
+  @FullSuite
   void tlsThatComesOrGoesInARotationHoldsNothingUp() {
     try (TestNamespace namespace = BroughtCertificates.serving(with(2, "1h", Map.of()));
         RotatingServers servers = new RotatingServers(namespace)) {

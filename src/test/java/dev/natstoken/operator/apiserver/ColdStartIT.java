@@ -2,6 +2,7 @@ package dev.natstoken.operator.apiserver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.natstoken.operator.FullSuite;
 import dev.natstoken.operator.HeapRoom;
 import dev.natstoken.operator.OperatorFactory;
 import dev.natstoken.operator.config.OperatorConfig;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 class ColdStartIT {
 
   @Test
+  @FullSuite
   void listsThatTakeEightSecondsAreWaitedForAndNothingIsWrittenBecauseOfThem() {
     try (FaultyApiServer proxy = new FaultyApiServer(ApiServer.get().config());
         TestNamespace namespace = TestNamespace.serving(Map.of("replicas", 1))) {

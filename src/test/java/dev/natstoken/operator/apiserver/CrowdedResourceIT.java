@@ -3,6 +3,7 @@ package dev.natstoken.operator.apiserver;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.natstoken.operator.AsUser;
+import dev.natstoken.operator.FullSuite;
 import dev.natstoken.operator.forged.Forged;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.HashMap;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
  * content of its own objects.
  */
 @Tag("api")
+@FullSuite
 class CrowdedResourceIT {
 
   /** In characters; together all that is kept for a resource. */

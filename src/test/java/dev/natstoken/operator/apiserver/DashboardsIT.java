@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.natstoken.operator.AsUser;
+import dev.natstoken.operator.FullSuite;
 import dev.natstoken.operator.health.Answer;
 import dev.natstoken.operator.health.HealthServer;
 import io.nats.client.Connection;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * for a Secret: each panel of its dashboard has something to show.
  */
 @Tag("api")
+@FullSuite
 class DashboardsIT {
 
   private static final Path DASHBOARD = Path.of("helm/nats-token-operator/files/dashboard.json");

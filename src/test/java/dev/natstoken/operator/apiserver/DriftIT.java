@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.natstoken.operator.AsUser;
+import dev.natstoken.operator.Suite;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -60,7 +61,7 @@ class DriftIT {
   record Deletion(Class<? extends HasMetadata> type, String name) {}
 
   static Stream<Drift<?>> drifts() {
-    return Stream.of(services(), sets(), secrets(), versions()).flatMap(s -> s);
+    return Suite.sample(4, Stream.of(services(), sets(), secrets(), versions()).flatMap(s -> s));
   }
 
   private static Stream<Drift<?>> services() {
@@ -197,13 +198,15 @@ class DriftIT {
   }
 
   static Stream<Deletion> deletions() {
-    return Stream.of(
-        new Deletion(ConfigMap.class, RestartsIT.VERSION),
-        new Deletion(Service.class, NATS),
-        new Deletion(Service.class, HEADLESS),
-        new Deletion(StatefulSet.class, NATS),
-        new Deletion(PodDisruptionBudget.class, NATS),
-        new Deletion(NetworkPolicy.class, NATS));
+    return Suite.sample(
+        3,
+        Stream.of(
+            new Deletion(ConfigMap.class, RestartsIT.VERSION),
+            new Deletion(Service.class, NATS),
+            new Deletion(Service.class, HEADLESS),
+            new Deletion(StatefulSet.class, NATS),
+            new Deletion(PodDisruptionBudget.class, NATS),
+            new Deletion(NetworkPolicy.class, NATS)));
   }
 
   @ParameterizedTest

@@ -3,6 +3,7 @@ package dev.natstoken.operator.apiserver;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.natstoken.operator.AsUser;
+import dev.natstoken.operator.FullSuite;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.time.Duration;
@@ -41,6 +42,7 @@ class FairnessIT {
   }
 
   @Test
+  @FullSuite
   void anEditReachesItsServersWhileEveryWriteOfAHundredResourcesElsewhereIsRefused(
       TestReporter reporter) throws IOException {
     try (Neighbours neighbours = new Neighbours();
@@ -53,6 +55,7 @@ class FairnessIT {
   }
 
   @Test
+  @FullSuite
   void anEditReachesItsServersWhileAHundredResourcesElsewhereWantTheMostExpensiveHashes(
       TestReporter reporter) {
     try (Neighbours neighbours = new Neighbours()) {

@@ -2,6 +2,7 @@ package dev.natstoken.operator.apiserver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.natstoken.operator.Suite;
 import dev.natstoken.operator.TakesLong;
 import java.io.IOException;
 import java.time.Duration;
@@ -53,7 +54,7 @@ class FaultsIT {
   }
 
   static Stream<Lane> lanes() {
-    return ALL ? everything() : few();
+    return ALL ? everything() : Suite.sample(2, few());
   }
 
   private static Stream<Lane> everything() {

@@ -1,6 +1,7 @@
 package dev.natstoken.operator.apiserver;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.natstoken.operator.Suite;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -26,7 +27,7 @@ class FieldChangesIT {
   static Set<String> names() {
     Set<String> names = new TreeSet<>(Specs.all().keySet());
     names.remove(Specs.LISTENERS);
-    return names;
+    return Suite.isFull() ? names : Set.of("nothing");
   }
 
   @ParameterizedTest

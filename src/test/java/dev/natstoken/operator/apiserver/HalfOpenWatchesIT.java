@@ -2,6 +2,7 @@ package dev.natstoken.operator.apiserver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.natstoken.operator.FullSuite;
 import dev.natstoken.operator.connection.ApiConnection;
 import dev.natstoken.operator.faults.ApiCall;
 import dev.natstoken.operator.faults.FaultyApiServer;
@@ -39,6 +40,7 @@ class HalfOpenWatchesIT {
   }
 
   @Test
+  @FullSuite
   void watchesOfWhichBytesWereLostBeginAnewWhereTheyWere() {
     noticesADeletionWithoutAList(() -> proxy.garble(Fault.any()));
   }

@@ -2,6 +2,7 @@ package dev.natstoken.operator.apiserver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.natstoken.operator.FullSuite;
 import dev.natstoken.operator.TakesLong;
 import dev.natstoken.operator.faults.ApiCall;
 import dev.natstoken.operator.faults.FaultyApiServer;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("api")
 @TakesLong
+@FullSuite
 class MissedDeletionIT {
 
   @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.natstoken.operator.AsUser;
+import dev.natstoken.operator.FullSuite;
 import dev.natstoken.operator.InThread;
 import dev.natstoken.operator.Kubectl;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -196,6 +197,7 @@ class PluginClientsIT {
 
   /** No kubelet runs it here, so it is looked at while it waits, and goes when the wait is over. */
   @Test
+  @FullSuite
   void thePodOfAClientIsRestrictedHoldsNoTokenAndGoes() {
     try (TestNamespace namespace = TestNamespace.serving(Map.of())) {
       restrict(namespace);

@@ -2,6 +2,7 @@ package dev.natstoken.operator.apiserver;
 
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import dev.natstoken.operator.FullSuite;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** The tests never run out of addresses for the Services that they leave behind. */
 @Tag("api")
+@FullSuite
 class ServiceAddressesIT {
 
   /** More than the range that the API server begins with. */

@@ -2,6 +2,7 @@ package dev.natstoken.operator.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.natstoken.operator.Suite;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,7 +23,7 @@ public enum ClientLibrary {
 
   /** All libraries in the full suite; otherwise those that need no additional toolchain. */
   static List<ClientLibrary> tested() {
-    return Boolean.getBoolean("suite.full") ? List.of(values()) : List.of(JAVA, GO);
+    return Suite.isFull() ? List.of(values()) : List.of(JAVA, GO);
   }
 
   public String title() {

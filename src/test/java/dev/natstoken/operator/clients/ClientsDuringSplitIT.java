@@ -1,5 +1,6 @@
 package dev.natstoken.operator.clients;
 
+import dev.natstoken.operator.FullSuite;
 import dev.natstoken.operator.nats.token.Token;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  */
 @Tag("nats")
 @Isolated("It counts lost requests, and what runs beside it costs some.")
+@FullSuite
 class ClientsDuringSplitIT extends OnThisMachine {
 
   private static final Token OLD = Token.of("the-old-token-0123456789");

@@ -1,5 +1,6 @@
 package dev.natstoken.operator.clients;
 
+import dev.natstoken.operator.Suite;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -23,7 +24,7 @@ enum Example {
 
   /** All examples in the full suite; otherwise those that are quick to build. */
   static List<Example> tested() {
-    return Boolean.getBoolean("suite.full") ? List.of(values()) : List.of(JAVA, GO);
+    return Suite.isFull() ? List.of(values()) : List.of(JAVA, GO);
   }
 
   String answer() {

@@ -2,6 +2,7 @@ package dev.natstoken.operator.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.natstoken.operator.FullSuite;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.dsl.RollableScalableResource;
 import io.nats.client.Connection;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
  * Pod Security.
  */
 @EndToEnd
+@FullSuite
 class ConsumerDeploymentE2E {
 
   private static final Path EXAMPLE = Path.of("docs/examples/consumer-deployment.yaml");

@@ -2,6 +2,7 @@ package dev.natstoken.operator.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.natstoken.operator.FullSuite;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.client.dsl.PodResource;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
  * until it is granted.
  */
 @EndToEnd
+@FullSuite
 class DrainE2E {
 
   private static final int SERVERS = 3;

@@ -3,6 +3,7 @@ package dev.natstoken.operator.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.natstoken.operator.FullSuite;
 import dev.natstoken.operator.TakesLong;
 import dev.natstoken.operator.status.Conditions;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -41,6 +42,7 @@ class HelmReleaseE2E {
 
   @ParameterizedTest
   @ValueSource(strings = {"helm3", "helm4"})
+  @FullSuite
   void noServerRestartsWhileReleasesAreUpgradedRolledBackRemovedAndInstalledAgain(String helm) {
     try (TestServers servers = new TestServers(client, RunNamespaces.create(client));
         TestServers neighbours = new TestServers(client, RunNamespaces.create(client));
@@ -84,6 +86,7 @@ class HelmReleaseE2E {
   }
 
   @Test
+  @FullSuite
   void jvmOptionsOfTheValuesWinOverThoseOfTheImage() {
     try (Release release = new Release(client, "helm4", RunNamespaces.create(client))) {
       release.apply(SAME_OWNER, "jvmOptions={-XX:NewRatio=3,-XX:+PrintCommandLineFlags}");
@@ -124,6 +127,7 @@ class HelmReleaseE2E {
   }
 
   @Test
+  @FullSuite
   void withoutTheRightToListSecretsTheTokenIsMadeChangedAndFollowedAllTheSame() {
     try (TestServers servers = new TestServers(client, RunNamespaces.create(client));
         Release release = new Release(client, "helm4", servers.namespace())) {

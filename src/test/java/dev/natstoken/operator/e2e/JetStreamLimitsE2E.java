@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.natstoken.operator.FullSuite;
 import dev.natstoken.operator.TakesLong;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.TestReporter;
 /** How much servers may store, in memory and on disk, and what they have of it while it changes. */
 @EndToEnd
 @TakesLong
+@FullSuite
 class JetStreamLimitsE2E {
 
   private static final int SERVERS = 3;

@@ -3,6 +3,7 @@ package dev.natstoken.operator.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.natstoken.operator.AsUser;
+import dev.natstoken.operator.FullSuite;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
  * its own, and one that was taken away from its pods.
  */
 @EndToEnd
+@FullSuite
 class LostObjectsE2E {
 
   private static final String LABEL = "app.kubernetes.io/managed-by";

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.hivemq.client.mqtt.exceptions.ConnectionClosedException;
 import com.hivemq.client.mqtt.exceptions.ConnectionFailedException;
+import dev.natstoken.operator.FullSuite;
 import dev.natstoken.operator.InThread;
 import dev.natstoken.operator.TestAuthority;
 import dev.natstoken.operator.nats.MqttConnection;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.TestReporter;
 
 /** Clients of MQTT at three servers with TLS, who keep the sessions together. */
 @EndToEnd
+@FullSuite
 class MqttReplicasE2E {
 
   private static final int SERVERS = 3;

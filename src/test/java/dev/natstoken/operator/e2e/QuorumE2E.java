@@ -2,6 +2,7 @@ package dev.natstoken.operator.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.natstoken.operator.FullSuite;
 import dev.natstoken.operator.InThread;
 import dev.natstoken.operator.TakesLong;
 import java.util.Map;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.TestReporter;
  */
 @EndToEnd
 @TakesLong
+@FullSuite
 class QuorumE2E {
 
   private static final int ROUNDS = Integer.getInteger("quorum.rounds", 2);

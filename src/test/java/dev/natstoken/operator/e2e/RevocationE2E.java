@@ -3,6 +3,7 @@ package dev.natstoken.operator.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.natstoken.operator.AsUser;
+import dev.natstoken.operator.FullSuite;
 import dev.natstoken.operator.TakesLong;
 import dev.natstoken.operator.nats.probe.Logins;
 import io.fabric8.kubernetes.api.model.Node;
@@ -46,16 +47,19 @@ class RevocationE2E {
   }
 
   @Test
+  @FullSuite
   void alsoWhileOneFindsNoNode(TestReporter reporter) throws Exception {
     reporter.publishEntry("one is pending", measure(Map.of(), true));
   }
 
   @Test
+  @FullSuite
   void alsoWithJetStream(TestReporter reporter) throws Exception {
     reporter.publishEntry("with JetStream", measure(JETSTREAM, false));
   }
 
   @Test
+  @FullSuite
   void alsoWithJetStreamWhileOneFindsNoNode(TestReporter reporter) throws Exception {
     reporter.publishEntry("with JetStream, one is pending", measure(JETSTREAM, true));
   }

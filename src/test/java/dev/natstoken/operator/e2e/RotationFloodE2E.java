@@ -2,6 +2,7 @@ package dev.natstoken.operator.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.natstoken.operator.FullSuite;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** With the cost of a generated token all clients come back; {@code dev/bench} tells of others. */
 @EndToEnd
+@FullSuite
 class RotationFloodE2E {
 
   private static final Flood GENERATED_TOKEN = new Flood(4, Duration.ofMinutes(2));

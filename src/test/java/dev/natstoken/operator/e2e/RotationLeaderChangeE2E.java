@@ -2,6 +2,7 @@ package dev.natstoken.operator.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.natstoken.operator.FullSuite;
 import dev.natstoken.operator.events.EventReason;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** Two operators, and the one that leads dies in every step of a rotation. */
 @EndToEnd
+@FullSuite
 class RotationLeaderChangeE2E {
 
   private static final int SERVERS = 3;

@@ -2,6 +2,7 @@ package dev.natstoken.operator.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.natstoken.operator.FullSuite;
 import dev.natstoken.operator.events.EventReason;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
  * A rotation that meets servers that do not start has harmed nobody, and is healed or called off.
  */
 @EndToEnd
+@FullSuite
 class RotationWithdrawalE2E {
 
   private static final int SERVERS = 4;

@@ -2,6 +2,7 @@ package dev.natstoken.operator.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.natstoken.operator.FullSuite;
 import dev.natstoken.operator.api.NatsTokenAuthStatus;
 import dev.natstoken.operator.status.Conditions;
 import java.util.List;
@@ -33,6 +34,7 @@ abstract class ServerLifecycle {
   }
 
   @Test
+  @FullSuite
   void threeServersLetInTheTokenAndNobodyElse() {
     try (TestServers servers = new TestServers(operator)) {
       servers.apply(Map.of("replicas", 3));
@@ -84,6 +86,7 @@ abstract class ServerLifecycle {
   }
 
   @Test
+  @FullSuite
   void aTokenOfTheUsersOwnIsServedAndFollowedWhenItChanges() {
     try (TestServers servers = new TestServers(operator)) {
       servers.putSecret("mine", FIRST);
@@ -110,6 +113,7 @@ abstract class ServerLifecycle {
   }
 
   @Test
+  @FullSuite
   void anEditedTokenSecretIsTheNewToken() {
     try (TestServers servers = new TestServers(operator)) {
       servers.apply(Map.of("replicas", 2, "rotation", SHORT));
@@ -125,6 +129,7 @@ abstract class ServerLifecycle {
   }
 
   @Test
+  @FullSuite
   void aDeletedTokenSecretComesBackWithANewTokenAndTheOldOneIsRefused() {
     try (TestServers servers = new TestServers(operator)) {
       servers.apply(Map.of("replicas", 2));
@@ -152,6 +157,7 @@ abstract class ServerLifecycle {
   }
 
   @Test
+  @FullSuite
   void aRetainedTokenSecretOutlivesItsResourceAndIsTakenUpByTheNextOne() {
     try (TestServers servers = new TestServers(operator)) {
       Map<String, ?> spec = Map.of("token", Map.of("deletionPolicy", "Retain"));

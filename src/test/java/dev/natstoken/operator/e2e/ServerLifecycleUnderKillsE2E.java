@@ -2,6 +2,7 @@ package dev.natstoken.operator.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.natstoken.operator.FullSuite;
 import dev.natstoken.operator.TakesLong;
 import java.lang.reflect.Method;
 import java.util.List;
@@ -23,6 +24,7 @@ import org.junit.platform.commons.support.ReflectionSupport;
 /** The same life, with the operator killed at a random moment of every step: the same end. */
 @EndToEnd
 @TakesLong
+@FullSuite
 class ServerLifecycleUnderKillsE2E {
 
   /**

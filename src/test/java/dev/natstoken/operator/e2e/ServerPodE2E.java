@@ -3,6 +3,7 @@ package dev.natstoken.operator.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.natstoken.operator.FullSuite;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -56,6 +57,7 @@ class ServerPodE2E {
   }
 
   @Test
+  @FullSuite
   void everyWishForThePodsIsGrantedAndTakenBackAgain() {
     var priority =
         new PriorityClassBuilder()
@@ -117,6 +119,7 @@ class ServerPodE2E {
   }
 
   @Test
+  @FullSuite
   void whatIsStoredFollowsTheServersToAnotherUser() throws Exception {
     try (TestServers servers = new TestServers(operator)) {
       servers.apply(storing("{}"));
@@ -147,6 +150,7 @@ class ServerPodE2E {
 
   /** No platform gives out users here, and the image names none: nothing but root would be left. */
   @Test
+  @FullSuite
   void aUserThatNobodyGivesOutStopsTheRollAtTheFirstServer() {
     try (TestServers servers = new TestServers(operator)) {
       servers.apply("{replicas: 2}");
@@ -164,6 +168,7 @@ class ServerPodE2E {
 
   /** A roll that waits for an account is told of, and goes on when it comes. */
   @Test
+  @FullSuite
   void anAccountThatDoesNotExistIsNamed() {
     try (TestServers servers = new TestServers(operator)) {
       servers.apply("{pod: {serviceAccountName: absent}}");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.natstoken.operator.FullSuite;
 import dev.natstoken.operator.Reported;
 import dev.natstoken.operator.SecretText;
 import dev.natstoken.operator.TestAuthority;
@@ -58,6 +59,7 @@ class TlsE2E {
   @TempDir Path folder;
 
   @Test
+  @FullSuite
   void clientsWorkOverTlsThroughARenewalAndARotation(TestReporter reporter) throws Exception {
     try (TestServers servers = new TestServers(operator)) {
       servers.apply(SPEC);
@@ -117,6 +119,7 @@ class TlsE2E {
   }
 
   @Test
+  @FullSuite
   void clientsNeedACertificateTooWhereTheyAreVerified() throws Exception {
     try (TestServers servers = new TestServers(operator)) {
       servers.apply(Map.of("tls", Map.of("secretName", SECRET, "verifyClients", true)));

@@ -23,6 +23,7 @@ class TokenLifecycleE2E {
       replicas: 3
       version: %s
       rotation: {overlap: %s}
+      limits: {lameDuckGracePeriod: 1s}
       jetstream: {fileStore: {pvc: {size: 64Mi, deletionPolicy: Delete}}}
       """;
 

@@ -2,6 +2,7 @@ package dev.natstoken.operator.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.natstoken.operator.FullSuite;
 import dev.natstoken.operator.Reported;
 import dev.natstoken.operator.forged.Forged;
 import dev.natstoken.operator.forged.StandIn;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
  * server, at the address of the node.
  */
 @EndToEnd
+@FullSuite
 class TokenTheftE2E {
 
   private final InstalledOperator operator = InstalledOperator.get();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.natstoken.operator.FreePorts;
+import dev.natstoken.operator.FullSuite;
 import dev.natstoken.operator.nats.config.ConfigText;
 import dev.natstoken.operator.nats.config.GoldenConfigs;
 import io.nats.client.Connection;
@@ -66,6 +67,7 @@ class MoveByLeafNodesIT {
 
   @ParameterizedTest
   @MethodSource("programs")
+  @FullSuite
   void aStreamIsMirroredAndTheMirrorTakesOver(Path program) throws Exception {
     try (var ours = ours(program);
         var theirs = theirs(program);

@@ -3,6 +3,7 @@ package dev.natstoken.operator.nats;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.natstoken.operator.FreePorts;
+import dev.natstoken.operator.FullSuite;
 import dev.natstoken.operator.InThread;
 import dev.natstoken.operator.nats.MqttConnection.Way;
 import dev.natstoken.operator.nats.config.GoldenConfigs;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What clients of MQTT have while one of the servers is away. */
 @Tag("nats")
+@FullSuite
 class MqttReplicasIT {
 
   private static final Path PROGRAM = RunningServer.programs().get(0);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.natstoken.operator.FreePorts;
+import dev.natstoken.operator.Suite;
 import dev.natstoken.operator.nats.config.ConfigText;
 import dev.natstoken.operator.nats.config.GoldenConfigs;
 import dev.natstoken.operator.nats.config.HostPort;
@@ -49,8 +50,7 @@ public final class RunningServer implements AutoCloseable {
     Path newest = bin.resolve("nats-server");
     Path old = bin.resolve("nats-server-" + System.getProperty("nats.old"));
     Path oldest = bin.resolve("nats-server-" + System.getProperty("nats.oldest"));
-    List<Path> programs =
-        Boolean.getBoolean("suite.full") ? List.of(newest, old, oldest) : List.of(newest, oldest);
+    List<Path> programs = Suite.isFull() ? List.of(newest, old, oldest) : List.of(newest, oldest);
     assertThat(programs).as("run this through dev/test nats").allMatch(Files::isExecutable);
     return programs;
   }

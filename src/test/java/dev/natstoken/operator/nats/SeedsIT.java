@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.natstoken.operator.FreePorts;
+import dev.natstoken.operator.FullSuite;
 import dev.natstoken.operator.nats.config.GoldenConfigs;
 import io.nats.client.Connection;
 import java.io.IOException;
@@ -57,12 +58,14 @@ class SeedsIT {
 
   @ParameterizedTest
   @MethodSource("programs")
+  @FullSuite
   void theyFindEachOtherAgainWhenAllRestart(Path program) {
     join(program, ONE, 3, 2, 1, 0);
   }
 
   @ParameterizedTest
   @MethodSource("programs")
+  @FullSuite
   void theyFindTheOneOnWhichAllDependWhenItComesBack(Path program) throws Exception {
     join(program, ONE, 0, 1, 2);
     stop(0);
@@ -72,6 +75,7 @@ class SeedsIT {
 
   @ParameterizedTest
   @MethodSource("programs")
+  @FullSuite
   void oneThatRestartsWithMoreSeedsIsFoundByThoseWithFewer(Path program) throws Exception {
     List.of(0, 1, 2).forEach(server -> start(program, server, ONE));
     stop(2);
