@@ -82,7 +82,7 @@ class ArchitectureTest {
   private static final String ALL_BUT_THE_RECONCILER = BELOW_THE_STEPS + "secrets servers turns";
 
   private static final String PURE =
-      "api nats.config nats.foreign outcome rotation desired observed attached access ";
+      "api nats.config nats.foreign outcome rotation desired observed attached access jetstream ";
 
   /**
    * The whole table. Each package stands in it, and each direction that is not the intended one.
@@ -140,6 +140,8 @@ class ArchitectureTest {
               "reconciler.revocation",
               "attached access proof events turns reconciler",
               "it stands in for another pass, which proves and tells"),
+          row("jetstream", oursBut("outcome"), "storage rules take plain values"),
+          row("jetstream", KUBERNETES, "storage rules take plain values"),
           row("memory", OURS, "what is remembered is nothing to the memory"),
           row(
               "observed attached status desired rotation",

@@ -36,7 +36,9 @@ import dev.natstoken.operator.servers.LiveSet;
 import dev.natstoken.operator.servers.OwnConfigurations;
 import dev.natstoken.operator.servers.OwnedObjects;
 import dev.natstoken.operator.servers.ServerRemoval;
+import dev.natstoken.operator.servers.ServerShutdown;
 import dev.natstoken.operator.servers.SupersededConfigurations;
+import dev.natstoken.operator.servers.VolumeGuard;
 import dev.natstoken.operator.turns.RollTurns;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.Optional;
@@ -46,7 +48,8 @@ import java.util.Optional;
  *
  * <ol>
  *   <li>Read what the user brought and what the token Secret says. What is not fit for use ends the
- *       pass here, but for what {@link RevocationPass} does.
+ *       pass here, but for what {@link RevocationPass} does. So does a volume that {@link
+ *       VolumeGuard} rejects.
  *   <li>Look at the servers that there are, and prove the ready ones.
  *   <li>Decide: bring the token Secret to what follows from that, before anything uses it; then how
  *       the StatefulSet should be, and its configuration, checked by parsing it back.
@@ -112,6 +115,7 @@ final class OwnServersPass {
     // The routes need nothing of the token.
     ComingRoutes coming = routes.start(about);
     try {
+      requireCompatibleVolumes(about, given);
       Seen seen = look.servers(about, given);
       Decided decided = decision.decide(about, given, seen, coming);
       Applied applied = apply(about, given, seen, decided);
@@ -119,6 +123,16 @@ final class OwnServersPass {
       return new OwnServersReport(about, given, seen, decided, applied, judged).observation(turns);
     } finally {
       coming.known().end();
+    }
+  }
+
+  /** Runs while the routes Secret is repaired, which {@link RevocationPass} needs after a stall. */
+  private void requireCompatibleVolumes(Reconciliation about, Given given) {
+    try {
+      new VolumeGuard(about, given.live()).requireCompatible();
+    } catch (ProblemException e) {
+      ServerShutdown.ifRevoked(about, given.live(), given.store(), tokens);
+      throw e;
     }
   }
 
@@ -147,9 +161,10 @@ final class OwnServersPass {
             decided.state(),
             given.wish(),
             () -> seen.grounds(about, given, Optional.of(servers)).requireForPods(given.store()));
+    Optional<Problem> unrecorded = new VolumeGuard(about, given.live()).recordMissing();
     OwnedObjects.Rest rest = objects.applyTheRest(about, decided.plan(), decided.version());
     Optional<Problem> growth = decided.claims().flatMap(c -> claimGrowth.grow(about.context(), c));
-    return new Applied(servers, removal, rest, growth);
+    return new Applied(servers, removal, rest, unrecorded.or(() -> growth));
   }
 
   private Judged judge(
@@ -205,6 +220,6 @@ final class OwnServersPass {
         .or(() -> UnschedulablePods.in(servers.pods(), about.now(), "spec.pod"))
         .or(() -> refusal.filter(r -> !r.mayPass()))
         .or(applied.rest()::problem)
-        .or(applied::growth);
+        .or(applied::claims);
   }
 }

@@ -83,13 +83,13 @@ record OwnServersReport(
    *
    * @param servers the StatefulSet as it then is
    * @param removal why a server that has to go does not, if only a person can help
-   * @param growth why claims do not grow, if they should and do not
+   * @param claims why a claim could not be annotated or expanded
    */
   record Applied(
       StatefulSet servers,
       Optional<Problem> removal,
       OwnedObjects.Rest rest,
-      Optional<Problem> growth) {}
+      Optional<Problem> claims) {}
 
   /**
    * What came of it.

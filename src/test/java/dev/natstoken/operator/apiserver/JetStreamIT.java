@@ -98,6 +98,8 @@ class JetStreamIT {
                   .getMetadata()
                   .getLabels()
                   .containsKey("natstoken.dev/resource"));
+      TestNamespace.await("the recorded topology")
+          .until(() -> VolumeGuardIT.recorded(namespace, 0) != null);
       List<String> before = namespace.operatorWrites();
       namespace.operator().awaitReconciliations(LOOKS);
       assertThat(namespace.operatorWrites()).isEqualTo(before);

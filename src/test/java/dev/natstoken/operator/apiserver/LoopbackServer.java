@@ -54,7 +54,12 @@ final class LoopbackServer implements AutoCloseable {
       String natsConf = files.get("nats.conf");
       if (natsConf.contains("include") || natsConf.contains("\"cluster\"")) {
         command.addAll(List.of("--cluster", route(address), "--routes"));
-        command.add(peers.stream().map(p -> route(p.address)).collect(Collectors.joining(",")));
+        String routes = peers.stream().map(p -> route(p.address)).collect(Collectors.joining(","));
+        // Clustered JetStream does not start without a route and a server name.
+        command.addAll(
+            natsConf.contains("jetstream: ")
+                ? List.of(routes.isEmpty() ? route(address) : routes, "--name", "server-" + number)
+                : List.of(routes));
       }
       command.addAll(List.of("--store_dir", "data", "--pid", "nats.pid", "--log", "server.log"));
       process =

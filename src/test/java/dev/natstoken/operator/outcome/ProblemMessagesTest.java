@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.natstoken.operator.access.Accesses;
 import dev.natstoken.operator.attached.AttachedProblems;
+import dev.natstoken.operator.jetstream.VolumeRulesTest;
 import dev.natstoken.operator.kube.KubeProblems;
 import dev.natstoken.operator.observed.ObservedProblems;
 import dev.natstoken.operator.secrets.StoredTokenProblems;
@@ -21,6 +22,7 @@ class ProblemMessagesTest {
   static Stream<Problem> problems() {
     return Stream.of(
             Accesses.problems(),
+            VolumeRulesTest.problems(),
             AttachedProblems.all(),
             KubeProblems.all(),
             ObservedProblems.all(),

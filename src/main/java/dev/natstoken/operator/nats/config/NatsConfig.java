@@ -127,6 +127,22 @@ public final class NatsConfig {
     return natsConf.replace(former.value(), hash.value());
   }
 
+  /** Whether a rendered configuration includes a cluster block. */
+  public static boolean isClustered(String natsConf) {
+    return ConfigText.allIncludes(natsConf) > 0;
+  }
+
+  /** The JetStream domain of a rendered configuration; empty if it has none or is unreadable. */
+  public static String domainIn(String natsConf) {
+    try {
+      return in(ConfigText.read(natsConf), Block.JETSTREAM)
+          .path(Setting.JETSTREAM_DOMAIN.key())
+          .asText("");
+    } catch (IllegalArgumentException e) {
+      return "";
+    }
+  }
+
   /** Whether a text includes this file. */
   public static boolean includes(String natsConf, String file) {
     return ConfigText.includes(natsConf, file) > 0;
