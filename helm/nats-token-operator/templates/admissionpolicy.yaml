@@ -1,7 +1,6 @@
 {{/*
-Who writes a NatsTokenAuth must not learn through it what they may not read, nor have Pods replaced that
-they may not touch. Only what is newly named is asked about: what was there before stays as it is, so
-that a resource can be labelled, scaled and applied again by anybody who may write it.
+Stops users from borrowing the operator's permissions to read a Secret or restart a StatefulSet.
+Only new references are checked, so labeling, scaling and reapplying need no extra permission.
 */}}
 {{- if and .Values.admissionPolicy.enabled (not (include "nats-token-operator.policyOmitted" .)) }}
 {{- $name := include "nats-token-operator.clusterName" . }}
@@ -56,38 +55,42 @@ spec:
         variables.{{ $variable }} == "" || variables.{{ $variable }} in variables.secretsBefore ||
         variables.secrets.name(variables.{{ $variable }}).check("get").allowed()
       reason: Forbidden
-      message: spec.{{ $field }} names a Secret that whoever writes this must be allowed to get
+      message: spec.{{ $field }} references a Secret that you do not have permission to get
       messageExpression: >-
-        "spec.{{ $field }} names the Secret " + variables.{{ $variable }} + ": " + request.userInfo.username +
-        " needs the right to get it in " + request.namespace + ", since what is in it is used in their name"
+        "spec.{{ $field }} references Secret " + variables.{{ $variable }} + ": " + request.userInfo.username +
+        " needs permission to get it in namespace " + request.namespace
     {{- end }}
+    {{- /*
+    One validation per list index, up to the CRD's maxItems. An authorization check costs 350,000;
+    the CEL limit is 1,000,000 per expression and 10,000,000 per policy.
+    */}}
+    {{- range $i := until 8 }}
     - expression: >-
-        variables.pullSecrets.all(s, s.name in variables.pullSecretsBefore ||
-        variables.secrets.name(s.name).check("get").allowed())
+        variables.pullSecrets.size() <= {{ $i }} || variables.pullSecrets[{{ $i }}].name in variables.pullSecretsBefore ||
+        variables.secrets.name(variables.pullSecrets[{{ $i }}].name).check("get").allowed()
       reason: Forbidden
-      message: spec.image.pullSecrets names a Secret that whoever writes this must be allowed to get
+      message: spec.image.pullSecrets references a Secret that you do not have permission to get
       messageExpression: >-
-        "spec.image.pullSecrets names the Secrets " +
-        variables.pullSecrets.filter(s, !(s.name in variables.pullSecretsBefore)).map(s, s.name).join(", ") +
-        ": for each, " + request.userInfo.username + " needs the right to get it in " + request.namespace +
-        ", since what is in it is used in their name"
+        "spec.image.pullSecrets references Secret " + variables.pullSecrets[{{ $i }}].name + ": " +
+        request.userInfo.username + " needs permission to get it in namespace " + request.namespace
+    {{- end }}
     - expression: >-
         variables.set == "" || variables.set == variables.setBefore ||
         authorizer.group("apps").resource("statefulsets").namespace(request.namespace).name(variables.set).check("patch").allowed()
       reason: Forbidden
-      message: spec.serverRef.name names a StatefulSet that whoever writes this must be allowed to patch
+      message: spec.serverRef.name references a StatefulSet that you do not have permission to patch
       messageExpression: >-
-        "spec.serverRef.name names the StatefulSet " + variables.set + ": " + request.userInfo.username +
-        " needs the right to patch it in " + request.namespace + ", since a new token replaces its Pods"
+        "spec.serverRef.name references StatefulSet " + variables.set + ": " + request.userInfo.username +
+        " needs permission to patch it in namespace " + request.namespace + ", because token changes restart its pods"
     - expression: >-
         (variables.allowed.all(n, n in variables.allowedBefore) &&
         (variables.selector.size() == 0 || variables.selector == variables.selectorBefore)) ||
         variables.secrets.name(object.metadata.name + "-nats-token").check("get").allowed()
       reason: Forbidden
-      message: spec.allowedNamespaces gives away a token that whoever writes this must be allowed to get
+      message: spec.allowedNamespaces shares a token Secret that you do not have permission to get
       messageExpression: >-
-        "spec.allowedNamespaces gives away what is in the Secret " + object.metadata.name + "-nats-token: " +
-        request.userInfo.username + " needs the right to get it in " + request.namespace
+        "spec.allowedNamespaces shares Secret " + object.metadata.name + "-nats-token: " +
+        request.userInfo.username + " needs permission to get it in namespace " + request.namespace
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

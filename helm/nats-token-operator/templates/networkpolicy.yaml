@@ -12,7 +12,7 @@ spec:
   {{- $scraped := or $.Values.serviceMonitor.enabled $.Values.podMonitor.enabled $.Values.metrics.service.enabled }}
   {{- $scrapers := .metricsFrom | default ($scraped | ternary (list (dict "namespaceSelector" dict)) list) }}
   {{- if or $scrapers .extraIngress }}
-  # No rule for the probes: what comes from a pod's own node is always let in.
+  # Probes need no rule: Kubernetes always allows traffic from the pod's node.
   ingress:
     {{- with $scrapers }}
     - ports:
@@ -33,8 +33,7 @@ spec:
         - port: {{ . }}
           protocol: TCP
         {{- end }}
-    # The servers: the operator logs in to each of them and reads its monitoring. No selector of pods,
-    # since those of spec.serverRef are somebody else's and carry labels that nobody knows here.
+    # NATS client and monitoring ports. There is no pod selector, because attached servers can have any labels.
     - to:
         - namespaceSelector:
             {{- if $.Values.watchAnyNamespace }} {}
@@ -50,11 +49,14 @@ spec:
           protocol: TCP
         - port: 8222
           protocol: TCP
+    # DNS. Policies match the pod's port, which is 5353 on OpenShift.
     - ports:
-        - port: 53
+        {{- range list 53 5353 }}
+        - port: {{ . }}
           protocol: UDP
-        - port: 53
+        - port: {{ . }}
           protocol: TCP
+        {{- end }}
     {{- with .extraEgress }}
     {{- toYaml . | nindent 4 }}
     {{- end }}

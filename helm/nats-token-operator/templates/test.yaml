@@ -2,8 +2,8 @@
 {{- $labels := merge (dict "app.kubernetes.io/name" $test "app.kubernetes.io/component" "test") (include "nats-token-operator.labels" . | fromYaml) }}
 {{- $selector := include "nats-token-operator.selectorLabels" . }}
 {{- $gone := "before-hook-creation,hook-succeeded" }}
-# What helm test makes, and removes when it succeeded: a pod that asks the operator whether it is ready, and
-# the API server whether it serves the CRD; and until then a way to the operator.
+# helm test checks that the operator is ready and that the API server serves the custom resources.
+# Helm deletes these objects when the test succeeds.
 apiVersion: v1
 kind: Service
 metadata:
@@ -21,6 +21,8 @@ spec:
       port: {{ .Values.probePort }}
       targetPort: probes
       protocol: TCP
+{{- /* On its own, this policy would isolate the operator and block scrapes. */}}
+{{- if .Values.networkPolicy.enabled }}
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -45,6 +47,7 @@ spec:
             matchLabels:
               app.kubernetes.io/name: {{ $test | quote }}
               app.kubernetes.io/instance: {{ .Release.Name | quote }}
+{{- end }}
 ---
 apiVersion: v1
 kind: Pod
@@ -56,7 +59,7 @@ metadata:
   annotations:
     {{- merge (dict "helm.sh/hook" "test" "helm.sh/hook-delete-policy" $gone) .Values.podAnnotations .Values.commonAnnotations | toYaml | nindent 4 }}
 spec:
-  # An account without any right: whoever has a token may ask which kinds are served.
+  # API discovery needs a service account token, but no permissions.
   automountServiceAccountToken: true
   enableServiceLinks: false
   restartPolicy: Never
@@ -93,7 +96,7 @@ spec:
         - -cp
         - /operator/nats-token-operator.jar
         - dev.natstoken.operator.InstallationCheck
-        # With the namespace, since the pod takes its own name for itself.
+        # The short Service name would resolve to this pod, which has the same name.
         - {{ printf "http://%s.%s.svc:%v/readyz" $test .Release.Namespace .Values.probePort | quote }}
       {{- with .Values.resources }}
       resources:

@@ -22,12 +22,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +38,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Nobody reads a Secret, or has Pods replaced, through a resource who could not do it alone. */
 @Tag("api")
+@Tag("versions")
+@EnabledIf("dev.natstoken.operator.chart.Chart#supportsAdmissionPolicy")
 @Execution(ExecutionMode.SAME_THREAD) // All of them write one resource, which each takes away.
 class AdmissionPolicyIT {
 
@@ -113,8 +117,8 @@ class AdmissionPolicyIT {
   void whoeverLacksTheRightIsToldWhichOneItIs(String field, Map<String, ?> spec, PolicyRule right) {
     KubernetesClient user = client(WATCHED, get("mine"), patch("mine"));
     assertThat(refusal(user, WATCHED, "orders", spec))
-        .contains("spec." + field + " names the ", " loot: ", "needs the right to ")
-        .contains(right.getVerbs().getFirst() + " it in " + WATCHED);
+        .contains("spec." + field + " references ", " loot: ", "needs permission to ")
+        .contains(right.getVerbs().getFirst() + " it in namespace " + WATCHED);
   }
 
   @ParameterizedTest
@@ -142,12 +146,40 @@ class AdmissionPolicyIT {
     KubernetesClient user = client(WATCHED);
     for (Map<String, ?> spec : List.of(byName, byLabels)) {
       assertThat(refusal(user, WATCHED, "orders", spec))
-          .contains("gives away", "orders-nats-token", "needs the right to get it in " + WATCHED);
+          .contains(
+              "shares Secret",
+              "orders-nats-token",
+              "needs permission to get it in namespace " + WATCHED);
     }
     KubernetesClient reader = client(WATCHED, get("orders-nats-token"));
     assertThat(refusal(reader, WATCHED, "orders", byName)).isNull();
     assertThat(refusal(user, WATCHED, "orders", byName)).as("as it was").isNull();
     assertThat(refusal(user, WATCHED, "orders", byLabels)).as("another way").isNotNull();
+  }
+
+  /** One CEL expression can afford only two authorization checks. */
+  @Test
+  void checksEachOfTheMaximumNumberOfPullSecrets() {
+    int maximum =
+        Chart.yaml(Chart.FOLDER.resolve("files/natstokenauths.natstoken.dev-v1.yml"))
+            .findValue("pullSecrets")
+            .required("maxItems")
+            .asInt();
+    List<String> names = IntStream.range(0, maximum).mapToObj(i -> "registry-" + i).toList();
+    KubernetesClient user =
+        client(WATCHED, names.stream().map(AdmissionPolicyIT::get).toArray(PolicyRule[]::new));
+    assertThat(refusal(user, WATCHED, "allowed", pullSecrets(names))).isNull();
+    for (int i = 0; i < maximum; i++) {
+      List<String> oneForbidden = new ArrayList<>(names);
+      oneForbidden.set(i, "forbidden");
+      assertThat(refusal(user, WATCHED, "orders", pullSecrets(oneForbidden)))
+          .contains("spec.image.pullSecrets references Secret forbidden:");
+    }
+  }
+
+  private static Map<String, ?> pullSecrets(List<String> names) {
+    return Map.of(
+        "image", Map.of("pullSecrets", names.stream().map(n -> Map.of("name", n)).toList()));
   }
 
   @Test
@@ -156,7 +188,7 @@ class AdmissionPolicyIT {
     assertThat(
             refusal(
                 client(WATCHED), WATCHED, "orders", Map.of("tls", Map.of("secretName", "other"))))
-        .contains("names the Secret other");
+        .contains("references Secret other");
   }
 
   @Test

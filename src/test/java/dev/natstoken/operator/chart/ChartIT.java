@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -14,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -119,6 +122,26 @@ class ChartIT {
         .isEqualTo(
             "[{\"namespaceSelector\":{\"matchExpressions\":[{\"key\":\"kubernetes.io/metadata.name\","
                 + "\"operator\":\"In\",\"values\":[\"shop\"]}]}}]");
+  }
+
+  /** Policies match the pod's port, and OpenShift's DNS pods listen on 5353. */
+  @Test
+  void limitedEgressAllowsDnsOnBothPorts() {
+    JsonNode egress = spec(Helm.FOUR, "everything", "NetworkPolicy").path("egress");
+    assertThat(egress.findParents("port"))
+        .map(port -> port.path("port").asText() + "/" + port.path("protocol").asText())
+        .contains("53/UDP", "53/TCP", "5353/UDP", "5353/TCP");
+  }
+
+  /** Any policy that selects the operator isolates it, which would block scrapes. */
+  @Test
+  void helmTestCreatesNoNetworkPolicyWhenPoliciesAreDisabled(@TempDir Path folder)
+      throws IOException {
+    Path values =
+        Files.writeString(folder.resolve("values.yaml"), "networkPolicy: {enabled: false}");
+    assertThat(Helm.FOUR.tests(values))
+        .extracting(GenericKubernetesResource::getKind)
+        .containsExactlyInAnyOrder("Service", "Pod");
   }
 
   private static String peersAt(int port, String installation) {
