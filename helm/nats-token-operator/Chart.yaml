@@ -1,6 +1,6 @@
 apiVersion: v2
 name: nats-token-operator
-description: Runs NATS servers that let in the holders of one token and nobody else.
+description: A Kubernetes operator that deploys NATS servers with token authentication and rotates the token.
 type: application
 version: 0.1.0
 appVersion: 0.1.0
@@ -22,12 +22,12 @@ annotations:
       version: v1alpha1
       name: natstokenauths.natstoken.dev
       displayName: NATS servers with a token
-      description: A set of NATS servers that let in the holders of one token and nobody else
+      description: NATS servers that require token authentication
     - kind: NatsTokenAccess
       version: v1alpha1
       name: natstokenaccesses.natstoken.dev
-      displayName: Access to a token
-      description: The Secret of a NatsTokenAuth in another namespace, if its owner allows it
+      displayName: Cross-namespace token access
+      description: A copy of the token Secret in a namespace that the NatsTokenAuth allows
   artifacthub.io/crdsExamples: |
     - apiVersion: natstoken.dev/v1alpha1
       kind: NatsTokenAuth

@@ -1,113 +1,105 @@
 # The README of this chart is generated from the comments that begin with two dashes.
 
-# -- For a chart that has this one as a dependency: the condition by which it is left out. Without
-# meaning for this chart itself.
+# -- Condition that a parent chart can use to disable this dependency. This chart ignores it.
 enabled: true
 global:
-  # -- Registry of all images, such as a mirror of yours: in place of the one that a repository begins
-  # with, or before one that names none, so that `nats` becomes `REGISTRY/nats`. As other values of
-  # `global`, a parent chart shares it with all of its dependencies.
+  # -- Registry for all images, such as a mirror. Replaces the registry in each repository or is prepended, so
+  # `nats` becomes `REGISTRY/nats`.
   imageRegistry: ""
-  # -- Secrets with the login of a registry, each as a name or as `name: …`, besides `imagePullSecrets`.
+  # -- Pull Secrets to add to `imagePullSecrets`. Each item is a name or `name: NAME`.
   imagePullSecrets: []
 
-# @section -- Where it works
+# @section -- Watched namespaces
 
-# -- Namespaces whose NatsTokenAuth resources the operator takes care of; they must exist. Empty means
-# the namespace of the release. A Role is granted in each of them and nowhere else.
+# -- Namespaces to watch, which must exist. Defaults to the release namespace. The chart creates a Role in
+# each, plus a leader election Role in the release namespace.
 watchNamespaces: []
-# -- Take care of all namespaces; needs a ClusterRole. `watchNamespaces` must then be empty.
+# -- Watch all namespaces, using a ClusterRole. `watchNamespaces` must be empty.
 watchAnyNamespace: false
 
-# @section -- The CRD
+# @section -- CRDs
 
 crds:
-  # -- Install and upgrade the CRD with this release. Only one release of a cluster can own it; set
-  # `false` for all others, and where the CRD comes by other means.
+  # -- Install and upgrade both CRDs. Set to `false` if another release or tool manages them.
   enabled: true
-  # -- Keep the CRD, and with it every NatsTokenAuth, its servers and its token, when the release is
-  # removed or `crds.enabled` becomes `false`.
+  # -- Keep the CRDs when you uninstall the release or disable `crds.enabled`. Deleting the CRDs deletes every
+  # NatsTokenAuth and its servers.
   keep: true
-  # -- Further annotations of the CRD, such as sync options of Argo CD.
+  # -- Additional CRD annotations, such as Argo CD sync options.
   annotations: {}
 
-# @section -- The program
+# @section -- Operator
 
 image:
-  # -- Registry of the operator's image, in place of the one that the repository begins with.
-  # `global.imageRegistry` takes precedence.
+  # -- Overrides the registry in `image.repository`. `global.imageRegistry` takes precedence.
   registry: ""
-  # -- Repository of the operator's image, with its registry.
+  # -- Operator image repository, including the registry.
   repository: ghcr.io/natstoken/nats-token-operator
-  # -- Tag of the operator's image; the chart's `appVersion` if empty.
+  # -- Operator image tag. Defaults to the chart's `appVersion`.
   tag: ""
-  # -- Digest, `sha256:…`; takes precedence over the tag.
+  # -- Operator image digest, starting with `sha256:`. Takes precedence over the tag.
   digest: ""
-  # -- `Always`, `IfNotPresent` or `Never`.
+  # -- Image pull policy: `Always`, `IfNotPresent` or `Never`.
   pullPolicy: IfNotPresent
-# -- Secrets with the login of a registry, each as `name: …`, for the operator's own image. For the
-# servers' image, a resource names its own in `spec.image.pullSecrets`.
+# -- Pull Secrets for the operator image, each as `name: NAME`. For server images, use
+# `spec.image.pullSecrets` in the NatsTokenAuth.
 imagePullSecrets: []
-# -- Repository of the server image, for resources that name none. `global.imageRegistry` is put before it. The
-# digest behind it pins the servers of resources that name no `spec.version` either; without one they have the tag
-# alone.
+# -- Default nats-server image repository. The optional digest pins the image for resources that set neither a
+# repository nor `spec.version`.
 serverImage: nats@sha256:b6c40dcfe5ae9174dcafa9c43f800afb93b8b0ffcde02ac00efc6b66031d9a50 # 2.15.2
-# -- Repository of the image of the exporter beside the servers, for resources that name none, and its digest, for
-# those that name no version of it. `global.imageRegistry` is put before it.
+# -- Default Prometheus exporter image repository. The optional digest pins the image for resources that use
+# the default exporter repository and version.
 exporterImage: natsio/prometheus-nats-exporter@sha256:4fbf6dacb84780a45a1c3af9b1080c69451a288d20902deae671b80717bb8f61 # 0.20.1
-# -- How often every resource is looked at again, such as `5m`.
+# -- Interval at which every resource is reconciled, even without changes.
 resync: 5m
-# -- How long a problem that often passes by itself keeps a resource `Reconciling` before it is `Stalled`, at which
-# tools of GitOps give up: a Secret, a certificate or a StatefulSet that is not there yet, or a right that the
-# operator lacks. Longer than it takes to issue your certificates.
+# -- How long a missing Secret, certificate, StatefulSet or permission is reported as `Reconciling` before it
+# becomes `Stalled`. GitOps tools treat `Stalled` as a failure, so allow enough time to issue certificates.
 stalledAfter: 1m
-# -- For so many resources at most servers restart at once without having been asked to, as after an upgrade of
-# the operator or when certificates are renewed; the others wait for their turn. `0` for no limit. A change of a
-# `NatsTokenAuth`, a rotation and a revocation do not wait.
+# -- Maximum number of concurrent automatic rollouts, such as after an operator upgrade or certificate
+# renewal. `0` means no limit. Does not delay spec changes, rotations or revocations.
 rollsAtOnce: 5
-# -- Address under which your people find `docs/troubleshooting.md`, such as
-# `https://docs.example.com/troubleshooting/`. The Event of a `Stalled` then ends with the address of its
-# reason's heading there.
+# -- URL where you publish `docs/troubleshooting.md`, such as `https://docs.example.com/troubleshooting/`. If
+# set, `Stalled` Events link to the section for their reason.
 troubleshootingUrl: ""
-# -- `ERROR`, `WARN`, `INFO` or `DEBUG`.
+# -- Log level: `ERROR`, `WARN`, `INFO` or `DEBUG`.
 logLevel: INFO
-# -- Port of `/livez` and `/readyz`. The metrics have another, 8080, so that whoever may read those
-# cannot keep the kubelet waiting.
+# -- Port for `/livez` and `/readyz`. Metrics use a separate port, 8080, so that scrapes cannot delay probes.
 probePort: 8081
-# -- Options of the Java virtual machine, one per item, such as `-Xmx200m`. They win over those in the image. The
-# program itself takes no arguments.
+# -- JVM options, one per item, such as `-Xmx200m`. They override the options in the image.
 jvmOptions: []
-# -- Further environment variables, as in a container: `name`, and `value` or `valueFrom`. None that the
-# chart itself sets.
+# -- Additional environment variables. `OPERATOR_*`, `JDK_JAVA_OPTIONS` and `JAVA_TOOL_OPTIONS` are not
+# allowed.
 extraEnv: []
-# -- Further sources of environment variables, as in a container.
+# -- Additional `envFrom` sources for the operator container.
 extraEnvFrom: []
-# -- Further volumes of the pod.
+# -- Additional volumes for the operator pod.
 extraVolumes: []
-# -- Where the operator's container mounts them.
+# -- Additional volume mounts for the operator container.
 extraVolumeMounts: []
 
-# @section -- The pods
+# @section -- Pods
 
-# -- Operator pods. One is active, the others stand by and take over through leader election.
+# -- Number of operator pods. The elected leader is active, and the others are on standby.
 replicaCount: 1
-# -- How the Deployment replaces its pods, as in a Deployment; an old and a new one side by side if
-# empty. `type: Recreate` avoids the overlap, at the price of a longer pause.
+# -- Deployment update strategy. Defaults to a rolling update. `type: Recreate` stops the old pod first, which
+# interrupts reconciliation for longer.
 strategy: {}
-# -- Old ReplicaSets that are kept for `kubectl rollout undo`.
+# -- Number of old ReplicaSets to keep for `kubectl rollout undo`.
 revisionHistoryLimit: 3
-# -- Seconds that an operator pod gets to end its reconciliations and give up the lease.
+# -- Seconds that an operator pod has to finish reconciling and release its Lease.
 terminationGracePeriodSeconds: 30
 podDisruptionBudget:
-  # -- Limit how many operator pods a node drain takes at a time. Of use with two replicas or more.
+  # -- Create a PodDisruptionBudget for the operator. Useful with 2 or more replicas.
   enabled: false
-  # -- Pods that must stay, a number or a percentage. Excludes `maxUnavailable`.
+  # -- Number or percentage of pods that must stay available. Cannot be combined with `maxUnavailable`.
   minAvailable: null
-  # -- Pods that may be gone, a number or a percentage; 1 if neither is set.
+  # -- Number or percentage of pods that may be unavailable. Defaults to 1 if `minAvailable` is also unset.
   maxUnavailable: null
-  # -- `AlwaysAllow` lets a drain take pods that are not ready anyway; `IfHealthyBudget` does not.
+  # -- When unready pods can be evicted: `AlwaysAllow`, or `IfHealthyBudget` to require that the budget is
+  # met.
   unhealthyPodEvictionPolicy: AlwaysAllow
-# -- Requests and limits. The program takes 38 % of a memory limit of up to 320Mi as Java heap, and 55 % of a larger one; docs/reference/performance.md says what is enough for how many resources.
+# -- Operator resource requests and limits. The memory limit determines the Java heap size. For sizing, see
+# `docs/reference/performance.md`.
 # @default -- 50m CPU and 192Mi requested, memory limited to 320Mi
 resources:
   requests:
@@ -115,183 +107,181 @@ resources:
     memory: 192Mi
   limits:
     memory: 320Mi
-# -- Security context of the pod; the default meets the restricted Pod Security Standard.
-# @default -- user and group 65532, no root, seccomp profile RuntimeDefault
+# -- Pod security context. The default meets the restricted Pod Security Standard.
+# @default -- user and group 65532, non-root, seccomp profile RuntimeDefault
 podSecurityContext:
   runAsNonRoot: true
   runAsUser: 65532
   runAsGroup: 65532
   seccompProfile:
     type: RuntimeDefault
-# -- Security context of the container; the default meets the restricted Pod Security Standard.
+# -- Container security context. The default meets the restricted Pod Security Standard.
 # @default -- no privilege escalation, read-only root file system, no capabilities
 securityContext:
   allowPrivilegeEscalation: false
   readOnlyRootFilesystem: true
   capabilities:
     drop: [ALL]
-# -- `false` gives the pod a user namespace of its own, where the cluster can.
+# -- Set to `false` to run the pod in a user namespace, if the cluster supports it.
 hostUsers: null
-# -- RuntimeClass of the pod.
+# -- RuntimeClass for the operator pods.
 runtimeClassName: ""
-# -- PriorityClass of the pod.
+# -- PriorityClass for the operator pods.
 priorityClassName: ""
-# -- Labels of the nodes that may run the pods.
+# -- Node selector for the operator pods.
 nodeSelector: {}
-# -- Taints that the pods tolerate.
+# -- Tolerations for the operator pods.
 tolerations: []
-# -- Affinity of the pods.
+# -- Affinity rules for the operator pods.
 affinity: {}
-# -- How the pods spread over the cluster. An item without `labelSelector` gets the operator's own.
+# -- Topology spread constraints. `labelSelector` defaults to the operator's pod labels.
 topologySpreadConstraints: []
-# -- Resolver options of the pod.
+# -- DNS configuration for the operator pods.
 dnsConfig: {}
 
-# @section -- Rights
+# @section -- RBAC
 
 rbac:
-  # -- Make the roles and bindings of the operator. Without them you grant the rules of
-  # `docs/reference/rbac.md` yourself.
+  # -- Create the operator's roles and bindings. If `false`, grant the permissions in `docs/reference/rbac.md`
+  # yourself.
   create: true
-  # -- Let the operator list and watch Secrets. `false` is the strict mode: it may only get a Secret of
-  # which it knows the name. A Secret that was edited, deleted or brought is then noticed at the next
-  # `resync` and no longer at once.
+  # -- Allow the operator to list and watch Secrets. If `false` (strict mode), it reads Secrets only by name.
+  # Changes to Secrets, including a revocation, can then go unnoticed until the next `resync`.
   watchSecrets: true
-  # -- Let the cluster's own `view`, `edit` and `admin` roles include NatsTokenAuth. Makes two
-  # ClusterRoles.
+  # -- Create two ClusterRoles that add both custom resources to the built-in `view`, `edit` and `admin`
+  # roles.
   aggregateRoles: true
-  # -- Let controllers of the Service Binding specification read NatsTokenAuth. Makes a ClusterRole.
+  # -- Create a ClusterRole that allows Service Binding controllers to read both custom resources.
   serviceBindings: true
 admissionPolicy:
-  # -- Make a ValidatingAdmissionPolicy: who lets a NatsTokenAuth name a Secret needs the right to read
-  # it, and who lets it name a StatefulSet the right to patch that. For the watched namespaces, from
-  # Kubernetes 1.30 on. `docs/reference/rbac.md` says what it guards.
+  # -- Create a ValidatingAdmissionPolicy for the watched namespaces. Users then need `get` permission on
+  # Secrets, and `patch` permission on StatefulSets, that they reference in a NatsTokenAuth. Omitted on
+  # Kubernetes 1.29. See `docs/reference/rbac.md`.
   enabled: true
 serviceAccount:
-  # -- Make the service account.
+  # -- Create the operator's service account.
   create: true
-  # -- Its name. If empty: named like the release. Where none is made it must be named: `default` would
-  # give all rights of the operator to every pod of the namespace that names no account.
+  # -- Service account name. Defaults to the Deployment name. Required if `create` is `false`. `default` is
+  # not allowed, because other pods would get the operator's permissions.
   name: ""
-  # -- Annotations of the service account.
+  # -- Service account annotations.
   annotations: {}
-  # -- Labels of the service account.
+  # -- Service account labels.
   labels: {}
 
 # @section -- Network
 
 networkPolicy:
-  # -- Let nobody connect to the operator but scrapers of its metrics, and the node that it runs on, with
-  # the kubelet's probes: Kubernetes lets a pod's own node in anyway. Needs a network plugin that
-  # enforces policies.
+  # -- Create a NetworkPolicy that limits ingress to metrics scrapers. Kubelet probes are unaffected. Requires
+  # a network plugin that enforces policies.
   enabled: true
-  # -- Peers that may read `/metrics`, as in `from` of a NetworkPolicy. If empty: every pod where
-  # `serviceMonitor`, `podMonitor` or `metrics.service` is enabled, otherwise nobody.
+  # -- NetworkPolicy peers that may scrape `/metrics`. Defaults to all pods if `serviceMonitor`, `podMonitor`
+  # or `metrics.service` is enabled, and to none otherwise.
   metricsFrom: []
-  # -- Further rules for incoming connections.
+  # -- Additional ingress rules.
   extraIngress: []
-  # -- Limit also where the operator may connect to: the API server, NATS servers and DNS.
+  # -- Limit egress to the API server ports, NATS (4222 and 8222) and DNS (53, and 5353 for OpenShift).
   limitEgress: false
-  # -- With `limitEgress`: ports of the Kubernetes API server, at any address, since a policy cannot name
-  # it otherwise. Some clusters have it at 8443 or 16443.
+  # -- API server ports that `limitEgress` allows. They are open to any address, because a NetworkPolicy
+  # cannot select the API server. Some clusters use 8443 or 16443.
   apiServerPorts: [443, 6443]
-  # -- With `limitEgress`: further rules for outgoing connections, such as to servers of `spec.serverRef`
-  # on other ports than 4222 and 8222.
+  # -- Additional egress rules for `limitEgress`, such as for a proxy or for attached servers on nonstandard
+  # ports.
   extraEgress: []
 
 # @section -- Monitoring
 
 metrics:
-  # -- For so many `NatsTokenAuth` at most there are metrics that name them, 17 series each; `0` for none, so that
-  # all stand in counts alone. `docs/reference/metrics.md` lists them.
+  # -- Maximum number of NatsTokenAuth resources with per-resource metrics, at up to 17 series each. `0`
+  # exports only totals. See `docs/reference/metrics.md`.
   resources: 500
   service:
-    # -- Make a Service for the metrics port. Made anyway when `serviceMonitor` needs it.
+    # -- Create a Service for the metrics port. Implied by `serviceMonitor.enabled`.
     enabled: false
-    # -- Port of the Service.
+    # -- Metrics Service port.
     port: 8080
-    # -- Annotations of the Service.
+    # -- Metrics Service annotations.
     annotations: {}
-    # -- Labels of the Service.
+    # -- Metrics Service labels.
     labels: {}
 serviceMonitor:
-  # -- Have Prometheus Operator scrape the pods through the Service. Needs its CRDs.
+  # -- Create a ServiceMonitor for the operator. Requires the Prometheus Operator CRDs.
   enabled: false
-  # -- Namespace of the ServiceMonitor; that of the release if empty.
+  # -- ServiceMonitor namespace. Defaults to the release namespace.
   namespace: ""
-  # -- Labels by which your Prometheus finds it.
+  # -- ServiceMonitor labels that your Prometheus selects.
   labels: {}
-  # -- Annotations of the ServiceMonitor.
+  # -- ServiceMonitor annotations.
   annotations: {}
-  # -- How often, such as `30s`; as your Prometheus does by default if empty.
+  # -- Scrape interval, such as `30s`. Defaults to the Prometheus setting.
   interval: ""
-  # -- How long a scrape may take; as your Prometheus does by default if empty.
+  # -- Scrape timeout. Defaults to the Prometheus setting.
   scrapeTimeout: ""
-  # -- Rules applied to the targets.
+  # -- Relabeling rules for targets.
   relabelings: []
-  # -- Rules applied to the samples.
+  # -- Relabeling rules for samples.
   metricRelabelings: []
 podMonitor:
-  # -- Have Prometheus Operator scrape the pods directly, instead of a ServiceMonitor. Needs its CRDs.
+  # -- Create a PodMonitor instead of a ServiceMonitor. Requires the Prometheus Operator CRDs.
   enabled: false
-  # -- Namespace of the PodMonitor; that of the release if empty.
+  # -- PodMonitor namespace. Defaults to the release namespace.
   namespace: ""
-  # -- Labels by which your Prometheus finds it.
+  # -- PodMonitor labels that your Prometheus selects.
   labels: {}
-  # -- Annotations of the PodMonitor.
+  # -- PodMonitor annotations.
   annotations: {}
-  # -- How often, such as `30s`; as your Prometheus does by default if empty.
+  # -- Scrape interval, such as `30s`. Defaults to the Prometheus setting.
   interval: ""
-  # -- How long a scrape may take; as your Prometheus does by default if empty.
+  # -- Scrape timeout. Defaults to the Prometheus setting.
   scrapeTimeout: ""
-  # -- Rules applied to the targets.
+  # -- Relabeling rules for targets.
   relabelings: []
-  # -- Rules applied to the samples.
+  # -- Relabeling rules for samples.
   metricRelabelings: []
 prometheusRule:
-  # -- Make alerts for Prometheus Operator. Needs its CRDs, and a monitor from above.
+  # -- Create a PrometheusRule with the alerts in `docs/alerts.md`. Requires the Prometheus Operator CRDs.
+  # Also enable `serviceMonitor` or `podMonitor`.
   enabled: false
-  # -- Namespace of the PrometheusRule; that of the release if empty.
+  # -- PrometheusRule namespace. Defaults to the release namespace.
   namespace: ""
-  # -- Labels by which your Prometheus finds it.
+  # -- PrometheusRule labels that your Prometheus selects.
   labels: {}
-  # -- Annotations of the PrometheusRule.
+  # -- PrometheusRule annotations.
   annotations: {}
   # -- Labels added to each alert.
   alertLabels: {}
-  # -- Address under which your people find `docs/alerts.md`, such as
-  # `https://docs.example.com/alerts/`. Each alert then has a `runbook_url` that leads to its
-  # heading there.
+  # -- URL where you publish `docs/alerts.md`, such as `https://docs.example.com/alerts/`. If set, each alert
+  # has a `runbook_url` that links to its section.
   runbookUrl: ""
-  # -- Further rules, in a group of their own.
+  # -- Additional rules, placed in a separate group.
   extraRules: []
 grafanaDashboard:
-  # -- Make a ConfigMap with two dashboards, of the operator and of the servers, for the sidecar of Grafana's chart.
+  # -- Create a ConfigMap with operator and server dashboards for the Grafana sidecar.
   enabled: false
-  # -- Namespace of the ConfigMap; that of the release if empty.
+  # -- ConfigMap namespace. Defaults to the release namespace.
   namespace: ""
-  # -- Labels by which the sidecar finds it.
+  # -- ConfigMap labels that the Grafana sidecar selects.
   labels:
     grafana_dashboard: "1"
-  # -- Annotations of the ConfigMap, such as the sidecar's folder.
+  # -- ConfigMap annotations, such as the dashboard folder.
   annotations: {}
 
 # @section -- Names and labels
 
-# -- Replaces the chart's name in the names of objects and in labels. Not to be changed later: the
-# selector of a Deployment cannot.
+# -- Overrides the chart name in object names and labels. Do not change it after installation: the Deployment
+# selector is immutable.
 nameOverride: ""
-# -- Replaces the names of all objects.
+# -- Overrides the base name of the release's objects.
 fullnameOverride: ""
-# -- Labels added to every object but the CRD and `extraObjects`. The selectors do not contain them.
+# -- Labels added to all objects except CRDs and `extraObjects`. Not used in selectors.
 commonLabels: {}
-# -- Annotations added to every object but the CRD and `extraObjects`.
+# -- Annotations added to all objects except CRDs and `extraObjects`.
 commonAnnotations: {}
 # -- Annotations added to the Deployment.
 deploymentAnnotations: {}
-# -- Labels added to the operator's pods.
+# -- Labels added to the operator pods.
 podLabels: {}
-# -- Annotations added to the operator's pods.
+# -- Annotations added to the operator pods.
 podAnnotations: {}
-# -- Further objects of yours to install with the release; templates in them are rendered.
+# -- Additional objects to install with the release. They are rendered as Helm templates.
 extraObjects: []

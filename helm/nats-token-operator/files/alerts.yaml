@@ -1,25 +1,25 @@
-# The alerts, which templates/prometheusrule.yaml makes of it. $PODS stands for the labels of the operator's
-# pods, $OPERATOR for its namespace and name, $NAMESPACE for the former, $WHO for the resource. Where there are
-# no metrics of each resource (metrics.resources: 0), `counted` stands in for `expr`; an alert of a resource
-# without it falls away. docs/alerts.md has a section for each.
+# Input for templates/prometheusrule.yaml, which substitutes the operator's pod labels (PODS), its namespace and
+# name (OPERATOR), its namespace (NAMESPACE) and the affected resource (WHO).
+# With metrics.resources set to 0, `counted` replaces `expr`; resource alerts without `counted` are omitted.
+# Each alert needs a runbook in docs/alerts.md.
 - alert: NatsTokenOperatorDown
   expr: absent(natstoken_operator_leader{$PODS} == 1)
   for: 10m
   severity: critical
   of: operator
-  summary: No operator pod of $OPERATOR works, as far as Prometheus sees.
+  summary: 'Prometheus sees no active pod of operator $OPERATOR.'
   description: >-
-    The NATS servers go on as they are, but changes, new resources, rotations and deleted tokens wait.
-    See whether the pods run: kubectl -n $NAMESPACE get pods
+    NATS servers keep running, but changes, rotations and revocations are not processed. Check the pods: kubectl
+    -n $NAMESPACE get pods
 - alert: NatsTokenOperatorBlind
   expr: max by (pod) (natstoken_operator_watch_gap_seconds{$PODS}) > 300
   for: 5m
   severity: warning
   of: operator
-  summary: The operator $OPERATOR has not seen what changes for {{ $value | humanizeDuration }}.
+  summary: 'Operator $OPERATOR has had a disconnected watch for {{ $value | humanizeDuration }}.'
   description: >-
-    A watch at the API server is not open. Changes of what it watches wait for the next look, every few
-    minutes. The log says what stands in the way: kubectl -n $NAMESPACE logs {{ $labels.pod }}
+    The operator may miss changes until the API server watch reconnects. Find the cause in the log: kubectl -n
+    $NAMESPACE logs {{ $labels.pod }}
 - alert: NatsTokenReconcileErrors
   expr: >-
     sum(increase(operator_sdk_reconciliations_failed_total{$PODS}[15m]))
@@ -27,46 +27,46 @@
   for: 30m
   severity: warning
   of: operator
-  summary: More than a tenth of the reconciliations of $OPERATOR ends in an error.
+  summary: 'More than 10% of reconciliations are failing in operator $OPERATOR.'
   description: >-
-    The operator tries again, but something that it needs does not work, such as the API server or a right
-    of its role. The log of the operator in the namespace $NAMESPACE names it.
+    The operator keeps retrying. Check its log in namespace $NAMESPACE for API server errors or missing
+    permissions.
 - alert: NatsTokenReconcileQueueStuck
   expr: max by (pod) (min_over_time(natstoken_operator_queue_length{$PODS}[15m])) > 0
   for: 15m
   severity: warning
   of: operator
-  summary: Resources have been waiting for the operator $OPERATOR all the time.
+  summary: 'The reconciliation queue of operator $OPERATOR has not emptied for 30 minutes.'
   description: >-
-    Reconciliations take so long that others wait, mostly of the same namespace: the API server is slow, or
-    a webhook. The dashboard shows how long they take.
+    Slow reconciliations are delaying other resources, usually in the same namespace. Check the latency of the
+    API server and admission webhooks.
 - alert: NatsTokenOperatorFull
   expr: max by (pod) (natstoken_operator_heap_used_ratio{$PODS}) >= 0.9
   for: 5m
   severity: warning
   of: operator
-  summary: 'The operator $OPERATOR has no memory for more resources: {{ $value | humanizePercentage }} of its heap stay in use.'
+  summary: 'Operator $OPERATOR is low on memory: {{ $value | humanizePercentage }} of its heap is in use.'
   description: >-
-    It looks after those with servers, and new ones wait. Raise resources.limits.memory of the chart.
+    Existing servers are still managed, but new resources are not provisioned. Increase the Helm value
+    resources.limits.memory.
 - alert: NatsTokenResourcesUnnamed
   expr: max(natstoken_operator_resources_unnamed{$PODS}) > 0
   for: 30m
   severity: info
   of: resource
-  summary: '{{ $value }} NatsTokenAuth of the operator $OPERATOR have no metrics of their own.'
+  summary: 'Operator $OPERATOR exports no per-resource metrics for {{ $value }} NatsTokenAuth resources.'
   description: >-
-    There are more than metrics.resources of the chart allows, so the alerts of a resource do not watch these.
-    Raise it, or see to them otherwise.
+    Per-resource alerts do not cover these resources. Increase the Helm value metrics.resources.
 - alert: NatsTokenStalled
   expr: max by (resource_namespace, resource) (natstoken_condition{type="Stalled",status="True",$PODS}) > 0
   counted: max(natstoken_operator_conditions{type="Stalled",$PODS}) > 0
   for: 10m
   severity: warning
   of: resource
-  summary: '$WHO waits for a person.'
+  summary: '$WHO is stalled and needs manual intervention.'
   description: >-
-    Servers that run go on as they were, but nothing changes until the cause is gone. The condition Stalled
-    names it and says what to do: kubectl get natstokenauths -A
+    Existing servers keep running, but the operator cannot reach the desired state. Read the Stalled condition
+    for the cause and the fix.
 - alert: NatsTokenFormerTokenAccepted
   expr: >-
     max by (resource_namespace, resource)
@@ -75,20 +75,19 @@
   for: 2m
   severity: critical
   of: resource
-  summary: A token that should have ended still gets in at $WHO.
+  summary: '$WHO still accepts a revoked or expired token.'
   description: >-
-    It was discarded, or its overlap is over, and servers let it in all the same. The condition
-    FormerTokenAccepted says which, since when, and what to do.
+    Clients can still authenticate with the previous token. Read the FormerTokenAccepted condition for the
+    affected servers and the fix.
 - alert: NatsTokenRotationStuck
   expr: max by (resource_namespace, resource, phase) (natstoken_rotation_phase{phase!="Overlap",$PODS}) > 0
   counted: max by (phase) (natstoken_operator_rotations{phase!="Overlap",$PODS}) > 0
   for: 30m
   severity: warning
   of: resource
-  summary: A rotation of $WHO has been in the phase {{ $labels.phase }} for half an hour.
+  summary: '$WHO has been in rotation phase {{ $labels.phase }} for 30 minutes.'
   description: >-
-    Both tokens may work meanwhile. The condition Ready says which server it waits for: kubectl get
-    natstokenauths -A
+    Both tokens may still be valid. Read the Ready condition to find the server that blocks the rotation.
 - alert: NatsTokenClientsLeft
   expr: >-
     max by (resource_namespace, resource) (natstoken_former_token_connections{$PODS}) > 0
@@ -97,39 +96,39 @@
   for: 1m
   severity: warning
   of: resource
-  summary: Less than five minutes before the end of the overlap, {{ $value }} clients of $WHO still use the former token.
+  summary: '$WHO has {{ $value }} clients on the previous token, which expires within 5 minutes.'
   description: >-
-    They are cut when it ends, and cannot come back without the new token. The status names up to 20 of them;
-    restart these, or cancel the rotation.
+    These clients will be disconnected when the overlap ends. Restart them with the new token.
+    status.rotation.stragglers lists up to 20.
 - alert: NatsTokenOverlapOverdue
   expr: >-
     time() - max by (resource_namespace, resource) (natstoken_overlap_end_timestamp_seconds{$PODS}) > 900
   for: 1m
   severity: critical
   of: resource
-  summary: The overlap of $WHO should have ended {{ $value | humanizeDuration }} ago.
+  summary: '$WHO should have ended its token overlap {{ $value | humanizeDuration }} ago.'
   description: >-
-    The former token still works at some servers. The condition Ready says which of them it waits for.
+    Some servers may still accept the previous token. Read the Ready condition to find the server that blocks
+    the rotation.
 - alert: NatsTokenNotReady
   expr: max by (resource_namespace, resource) (natstoken_condition{type="Ready",status!="True",$PODS}) > 0
   counted: max(natstoken_operator_resources{$PODS}) - max(natstoken_operator_conditions{type="Ready",$PODS}) > 0
   for: 30m
   severity: warning
   of: resource
-  summary: '$WHO has not been Ready for half an hour.'
+  summary: '$WHO has not been Ready for 30 minutes.'
   description: >-
-    Its servers do not come up, or a roll or a rotation takes long. The condition Ready says what it waits
-    for: kubectl get natstokenauths -A
+    Servers are failing to start, or a rollout is slow. Read the Ready condition for the cause.
 - alert: NatsTokenNotVerified
   expr: max by (resource_namespace, resource) (natstoken_condition{type="Verified",status!="True",$PODS}) > 0
   counted: max(natstoken_operator_resources{$PODS}) - max(natstoken_operator_conditions{type="Verified",$PODS}) > 0
   for: 1h
   severity: warning
   of: resource
-  summary: '$WHO has not been proved for an hour.'
+  summary: '$WHO has not been verified for 1 hour.'
   description: >-
-    Nobody sees whether its servers let in the token and refuse others. The condition Verified says what to
-    open or to raise.
+    The operator cannot confirm that the servers accept the token and reject other tokens. Read the Verified
+    condition for the cause.
 - alert: NatsTokenCertificateExpires
   expr: >-
     max by (resource_namespace, resource) (natstoken_certificate_expiry_timestamp_seconds{$PODS}) - time()
@@ -137,19 +136,19 @@
   for: 1h
   severity: warning
   of: resource
-  summary: A certificate of $WHO expires in {{ $value | humanizeDuration }}.
+  summary: '$WHO has a TLS certificate that expires in {{ $value | humanizeDuration }}.'
   description: >-
-    When it has, clients refuse the servers. See why it is not renewed: kubectl get certificates -A, where
-    cert-manager issues it.
+    New TLS connections will fail after it expires. Renew the certificate. If you use cert-manager, check its
+    status: kubectl get certificates -A
 - alert: NatsTokenRoutesMissing
   expr: max by (resource_namespace, resource) (natstoken_condition{type="Ready",reason="Joining",$PODS}) > 0
   for: 10m
   severity: warning
   of: resource
-  summary: Servers of $WHO have not found each other for ten minutes.
+  summary: '$WHO has had missing routes between servers for 10 minutes.'
   description: >-
-    A server has no route to all others: messages of clients at one do not reach those at another. Port 6222
-    between the pods, or the certificate of the routes.
+    Messages may not reach clients on other servers. Check connectivity between the pods on port 6222, and the
+    route certificate.
 - alert: NatsTokenStoreFilling
   expr: >-
     max by (namespace, pod) (nats_server_total_message_bytes)
@@ -157,15 +156,16 @@
   for: 15m
   severity: warning
   of: servers
-  summary: JetStream of {{ $labels.namespace }}/{{ $labels.pod }} has filled {{ $value | humanizePercentage }} of its store.
+  summary: 'JetStream storage on {{ $labels.namespace }}/{{ $labels.pod }} is {{ $value | humanizePercentage }} full.'
   description: >-
-    When it is full, publishers are refused. Give streams limits, or let jetstream.fileStore grow.
+    Publishing to streams fails when storage is full. Set stream limits, or increase the size in
+    spec.jetstream.fileStore.
 - alert: NatsTokenSlowConsumers
   expr: sum by (namespace, pod) (increase(nats_varz_slow_consumers[15m])) > 0
   for: 5m
   severity: warning
   of: servers
-  summary: The server {{ $labels.namespace }}/{{ $labels.pod }} has cut clients that read too slowly.
+  summary: 'Server {{ $labels.namespace }}/{{ $labels.pod }} has disconnected slow consumers.'
   description: >-
-    What was on the way to them is lost, unless JetStream has it. The server's log names them: Slow Consumer
-    Detected.
+    Their pending messages are lost unless JetStream stores them. To identify the clients, search the server log
+    for "Slow Consumer Detected".

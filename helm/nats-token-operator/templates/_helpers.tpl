@@ -65,7 +65,7 @@ annotations:
 A repository at another registry. Takes a dict:
   repository  such as nats, natsio/nats-box or ghcr.io/natstoken/nats-token-operator
   registry    the other one; empty to leave the repository as it is
-What stands before the first slash is a registry if it has a dot or a port, or is localhost.
+The part before the first slash is a registry if it has a dot or a port, or is localhost.
 */}}
 {{- define "nats-token-operator.repository" -}}
 {{- if .registry }}

@@ -5,7 +5,7 @@ metadata:
 spec:
   replicas: {{ .Values.replicaCount }}
   revisionHistoryLimit: {{ .Values.revisionHistoryLimit }}
-  # Written out: what the API server fills in belongs to nobody, and then stands in the way of Recreate.
+  # Explicit, because Helm cannot remove server-defaulted fields when switching to Recreate.
   strategy:
     {{- $rolling := dict "type" "RollingUpdate" "rollingUpdate" (dict "maxSurge" "25%" "maxUnavailable" "25%") }}
     {{- eq (.Values.strategy.type | default "") "Recreate" | ternary .Values.strategy (mergeOverwrite $rolling (deepCopy .Values.strategy)) | toYaml | nindent 4 }}
@@ -71,7 +71,7 @@ spec:
           image: {{ include "nats-token-operator.image" . | quote }}
           imagePullPolicy: {{ .Values.image.pullPolicy }}
           {{- with .Values.jvmOptions }}
-          # After the image's own: of two that contradict each other, Java takes the last.
+          # These follow the image's JVM options, so they take precedence.
           args:
             {{- toYaml . | nindent 12 }}
             - -jar
@@ -90,7 +90,7 @@ spec:
             - name: OPERATOR_WATCH_NAMESPACES
               value: {{ . | quote }}
             {{- end }}
-            # Always: while a Deployment is updated, an old and a new pod run side by side.
+            # Required even with one replica: two pods run during a rolling update.
             - name: OPERATOR_LEADER_ELECTION
               value: "true"
             - name: OPERATOR_LEASE_NAME

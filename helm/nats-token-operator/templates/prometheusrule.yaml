@@ -5,7 +5,7 @@
 {{- $namespace := $.Release.Namespace }}
 {{- $operator := printf "%s/%s" $namespace $fullname }}
 {{- $each := gt (int $.Values.metrics.resources) 0 }}
-{{- $who := ternary "NatsTokenAuth {{ $labels.resource_namespace }}/{{ $labels.resource }}" (printf "{{ $value }} NatsTokenAuth of the operator %s" $operator) $each }}
+{{- $who := ternary "NatsTokenAuth {{ $labels.resource_namespace }}/{{ $labels.resource }}" (printf "A NatsTokenAuth of operator %s ({{ $value }} affected)" $operator) $each }}
 {{- $alerts := $.Files.Get "files/alerts.yaml" | replace "$PODS" (printf "namespace=%q,pod=~\"%s-.*\"" $namespace $fullname) | replace "$OPERATOR" $operator | replace "$NAMESPACE" $namespace | replace "$WHO" $who | fromYamlArray }}
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule

@@ -1,19 +1,19 @@
-{{/* What no schema can say: values that exclude or need each other. Makes no object. */}}
+{{/* Checks combinations of values. Renders no object. */}}
 {{- with .Values }}
 {{- if and .watchAnyNamespace .watchNamespaces }}
-{{- fail "watchAnyNamespace and watchNamespaces exclude each other: set one of them" }}
+{{- fail "watchAnyNamespace and watchNamespaces are mutually exclusive: set only one" }}
 {{- end }}
 {{- if and .serviceMonitor.enabled .podMonitor.enabled }}
-{{- fail "serviceMonitor and podMonitor would both scrape every pod: enable one of them" }}
+{{- fail "serviceMonitor and podMonitor would both scrape every pod: enable only one" }}
 {{- end }}
 {{- if and (not (kindIs "invalid" .podDisruptionBudget.minAvailable)) (not (kindIs "invalid" .podDisruptionBudget.maxUnavailable)) }}
-{{- fail "podDisruptionBudget.minAvailable and podDisruptionBudget.maxUnavailable exclude each other: set one of them" }}
+{{- fail "podDisruptionBudget.minAvailable and podDisruptionBudget.maxUnavailable are mutually exclusive: set only one" }}
 {{- end }}
 {{- if and (not .serviceAccount.create) (not .serviceAccount.name) }}
-{{- fail "serviceAccount.create is false, so serviceAccount.name must name the account that you made for the operator: default would give its rights to every pod of the namespace that names none" }}
+{{- fail "serviceAccount.name is required when serviceAccount.create is false: set it to a dedicated service account" }}
 {{- end }}
 {{- if eq .serviceAccount.name "default" }}
-{{- fail "serviceAccount.name must not be default: every pod of the namespace that names no account would have the rights of the operator" }}
+{{- fail "serviceAccount.name must not be default: other pods in the namespace would get the operator's permissions. Use a dedicated service account" }}
 {{- end }}
 {{- $own := list "app.kubernetes.io/name" "app.kubernetes.io/instance" "app.kubernetes.io/version" "app.kubernetes.io/component" "app.kubernetes.io/part-of" "app.kubernetes.io/managed-by" "helm.sh/chart" }}
 {{- range $where, $labels := dict "commonLabels" .commonLabels "podLabels" .podLabels "metrics.service.labels" .metrics.service.labels }}
@@ -26,15 +26,18 @@
 {{- $taken := list }}
 {{- range .extraEnv }}
 {{- if has .name (list "JDK_JAVA_OPTIONS" "JAVA_TOOL_OPTIONS") }}
-{{- fail (printf "extraEnv must not contain %s: Java would prefer the options in the image without a word; use jvmOptions, which win over those" .name) }}
+{{- fail (printf "extraEnv must not contain %s: the image's JVM options would override it. Use jvmOptions instead" .name) }}
 {{- end }}
-{{- if or (hasPrefix "OPERATOR_" .name) (has .name $taken) }}
-{{- fail (printf "extraEnv must not contain %s: names that begin with OPERATOR_ and those that values of the chart set belong to the chart, and none may stand there twice" .name) }}
+{{- if hasPrefix "OPERATOR_" .name }}
+{{- fail (printf "extraEnv must not contain %s: the OPERATOR_ prefix is reserved. Use the corresponding chart value" .name) }}
+{{- end }}
+{{- if has .name $taken }}
+{{- fail (printf "extraEnv contains %s more than once: remove the duplicate" .name) }}
 {{- end }}
 {{- $taken = append $taken .name }}
 {{- end }}
 {{- end }}
 {{- $fullname := include "nats-token-operator.fullname" . }}
 {{- if not (regexMatch "^[a-z]([-a-z0-9]*[a-z0-9])?$" $fullname) }}
-{{- fail (printf "%s cannot be part of the name of a Service, which the chart may have to make now or later: set fullnameOverride to a name of small letters, digits and dashes that starts with a letter" $fullname) }}
+{{- fail (printf "%s is not a valid Service name prefix: set fullnameOverride to a name that starts with a letter and contains only lowercase letters, digits and hyphens" $fullname) }}
 {{- end }}

@@ -1,3 +1,3 @@
-# expect: serviceAccount.name must name the account
+# expect: serviceAccount.name is required when serviceAccount.create is false
 serviceAccount:
   create: false

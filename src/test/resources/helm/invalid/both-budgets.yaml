@@ -1,2 +1,2 @@
-# expect: podDisruptionBudget.minAvailable and podDisruptionBudget.maxUnavailable exclude each other
+# expect: podDisruptionBudget.minAvailable and podDisruptionBudget.maxUnavailable are mutually exclusive
 podDisruptionBudget: {enabled: true, minAvailable: 0, maxUnavailable: 1}

@@ -1,3 +1,3 @@
-# expect: serviceMonitor and podMonitor would both scrape every pod: enable one of them
+# expect: serviceMonitor and podMonitor would both scrape every pod: enable only one
 serviceMonitor: {enabled: true}
 podMonitor: {enabled: true}

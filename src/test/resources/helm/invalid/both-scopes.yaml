@@ -1,3 +1,3 @@
-# expect: watchAnyNamespace and watchNamespaces exclude each other: set one of them
+# expect: watchAnyNamespace and watchNamespaces are mutually exclusive: set only one
 watchNamespaces: [shop]
 watchAnyNamespace: true

@@ -1,2 +1,2 @@
-# expect: extraEnv must not contain HTTPS_PROXY: names that begin with OPERATOR_
+# expect: extraEnv contains HTTPS_PROXY more than once
 extraEnv: [{name: HTTPS_PROXY, value: a}, {name: HTTPS_PROXY, value: b}]

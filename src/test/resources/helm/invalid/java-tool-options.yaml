@@ -1,2 +1,2 @@
-# expect: extraEnv must not contain JAVA_TOOL_OPTIONS: Java would prefer the options in the image
+# expect: extraEnv must not contain JAVA_TOOL_OPTIONS: the image's JVM options would override it
 extraEnv: [{name: JAVA_TOOL_OPTIONS, value: "-Xms64m"}]

@@ -1,2 +1,2 @@
-# expect: extraEnv must not contain JDK_JAVA_OPTIONS: Java would prefer the options in the image
+# expect: extraEnv must not contain JDK_JAVA_OPTIONS: the image's JVM options would override it
 extraEnv: [{name: JDK_JAVA_OPTIONS, value: "-Xms64m"}]

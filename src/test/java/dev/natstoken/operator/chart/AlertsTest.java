@@ -32,7 +32,7 @@ class AlertsTest {
     assertThat(sections().map(section -> section.group(2)))
         .isNotEmpty()
         .allSatisfy(text ->
-            assertThat(text).containsSubsequence("**Means:** ", "**Look at:** ", "**Do:** "));
+            assertThat(text).containsSubsequence("**Meaning:** ", "**Check:** ", "**Fix:** "));
   }
 
   @Test

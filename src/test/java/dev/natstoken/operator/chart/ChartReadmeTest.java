@@ -38,7 +38,7 @@ class ChartReadmeTest {
           lines.add("### " + section);
           lines.add("");
         }
-        lines.add("| value | default | meaning |");
+        lines.add("| Value | Default | Description |");
         lines.add("|---|---|---|");
       }
       lines.add(value.row());
