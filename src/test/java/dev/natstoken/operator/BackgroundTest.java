@@ -26,13 +26,13 @@ class BackgroundTest {
                 await(hanging);
               }));
     }
-    assertThat(begun.await(5, TimeUnit.SECONDS)).isTrue();
+    assertThat(begun.await(Patience.LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
     Tenant.run("shop", () -> background.execute(own::countDown));
     Tenant.run("bank", () -> background.execute(others::countDown));
-    assertThat(others.await(5, TimeUnit.SECONDS)).isTrue();
+    assertThat(others.await(Patience.LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
     assertThat(own.getCount()).isEqualTo(1);
     hanging.countDown();
-    assertThat(own.await(5, TimeUnit.SECONDS)).isTrue();
+    assertThat(own.await(Patience.LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
   }
 
   @Test
@@ -47,7 +47,7 @@ class BackgroundTest {
                     done.countDown();
                   }
                 })));
-    assertThat(done.await(5, TimeUnit.SECONDS)).isTrue();
+    assertThat(done.await(Patience.LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
   }
 
   private static void await(CountDownLatch latch) {

@@ -11,8 +11,11 @@ import org.junit.platform.launcher.TestPlan;
  */
 public final class Patience implements TestExecutionListener {
 
+  /** The timeout for anything that a test expects to succeed. */
+  public static final Duration LIMIT = Duration.ofMinutes(2);
+
   @Override
   public void testPlanExecutionStarted(TestPlan plan) {
-    Awaitility.setDefaultTimeout(Duration.ofMinutes(2));
+    Awaitility.setDefaultTimeout(LIMIT);
   }
 }

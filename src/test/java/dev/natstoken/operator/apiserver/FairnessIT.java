@@ -4,13 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.natstoken.operator.AsUser;
 import dev.natstoken.operator.FullSuite;
+import dev.natstoken.operator.InThread;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
@@ -25,7 +27,9 @@ class FairnessIT {
 
   private static final int BAD_RESOURCES = 100;
   private static final int EDITS = 40;
-  private static final int EDITS_PER_FLOOR = 4;
+
+  /** How many edits the undisturbed operator may complete while one edit is overdue. */
+  private static final int MAX_OVERTAKING_EDITS = 10;
 
   private final KubernetesClient client = ApiServer.get().client();
 
@@ -99,15 +103,22 @@ class FairnessIT {
 
     void assertEditsAreAsQuickAsUndisturbed(TestReporter reporter) {
       List<Duration> times = new ArrayList<>();
-      List<Duration> floor = new ArrayList<>();
       for (int i = 0; i < EDITS; i++) {
-        times.add(canary.edit());
-        if (i % EDITS_PER_FLOOR == 0) {
-          floor.add(undisturbed.edit());
+        CompletableFuture<Duration> edit = InThread.get(canary::edit);
+        edit.copy()
+            .completeOnTimeout(Duration.ZERO, Canary.LONGEST.toSeconds(), TimeUnit.SECONDS)
+            .join();
+        // A slow machine delays both operators. Unfair scheduling delays only one.
+        for (int overtaking = 0; !edit.isDone(); overtaking++) {
+          assertThat(overtaking)
+              .as("edits that overtook edit " + i)
+              .isLessThan(MAX_OVERTAKING_EDITS);
+          undisturbed.edit();
         }
+        times.add(edit.join());
       }
-      reporter.publishEntry(Map.of("edits", times.toString(), "undisturbed", floor.toString()));
-      assertThat(Collections.max(times)).isLessThan(Collections.max(floor).plus(Canary.LONGEST));
+      reporter.publishEntry(
+          Map.of("edits", times.toString(), "undisturbed", undisturbed.edit().toString()));
     }
 
     @Override

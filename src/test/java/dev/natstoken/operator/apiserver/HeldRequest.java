@@ -1,5 +1,6 @@
 package dev.natstoken.operator.apiserver;
 
+import dev.natstoken.operator.Patience;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.http.BasicBuilder;
 import io.fabric8.kubernetes.client.http.HttpRequest;
@@ -28,7 +29,7 @@ final class HeldRequest implements Interceptor {
     if (request.uri().toString().contains(name)) {
       reached.countDown();
       try {
-        if (!released.await(30, TimeUnit.SECONDS)) {
+        if (!released.await(Patience.LIMIT.toSeconds(), TimeUnit.SECONDS)) {
           throw new IllegalStateException("held for too long");
         }
       } catch (InterruptedException e) {

@@ -1,6 +1,7 @@
 package dev.natstoken.operator.apiserver;
 
 import dev.natstoken.operator.AsUser;
+import dev.natstoken.operator.Patience;
 import dev.natstoken.operator.Reported;
 import dev.natstoken.operator.SecretText;
 import dev.natstoken.operator.api.NatsTokenAuth;
@@ -164,6 +165,7 @@ final class RotatingServers implements AutoCloseable {
   Connection connect(int ordinal, String token, String name) throws Exception {
     return Nats.connect(
         Options.builder()
+            .connectionTimeout(Patience.LIMIT)
             .server("nats://" + address(ordinal) + ":4222")
             .ignoreDiscoveredServers()
             .connectionName(name)

@@ -30,6 +30,7 @@ class RotationIT {
       String published;
       try (Connection late = servers.connect(0, former, "late")) {
         assertThat(late.getStatus()).isEqualTo(Connection.Status.CONNECTED);
+        Instant requested = Instant.now();
         servers.request("1");
         NatsTokenAuth resource = servers.awaitOverlap(1);
         published = servers.token();
@@ -45,7 +46,7 @@ class RotationIT {
         assertThat(rotation.fromGeneration()).isEqualTo(1);
         assertThat(rotation.toGeneration()).isEqualTo(2);
         assertThat(Instant.parse(rotation.overlapEndsAt()))
-            .isBetween(Instant.now().plusSeconds(3500), Instant.now().plusSeconds(3600));
+            .isBetween(requested.plusSeconds(3595), Instant.now().plusSeconds(3600));
         assertThat(rotation.stragglers())
             .extracting(Straggler::name, Straggler::language)
             .containsExactly(tuple("late", "java"));

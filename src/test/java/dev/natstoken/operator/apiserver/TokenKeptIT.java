@@ -7,6 +7,7 @@ import dev.natstoken.operator.SecretText;
 import dev.natstoken.operator.nats.token.Token;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.util.Map;
@@ -149,6 +150,24 @@ class TokenKeptIT {
       assertThat(namespace.token()).isNotEqualTo(token).isNotBlank();
       assertThat(Token.brought(namespace.token())).isNotNull();
       assertUrlHoldsTheToken(namespace);
+    }
+  }
+
+  @Test
+  void aWeakTokenInTheTokenSecretIsReportedAndRestartsNoServer() {
+    try (RotatingServers servers = RotatingServers.serving(1, "1h")) {
+      TestNamespace namespace = servers.namespace();
+      String token = servers.token();
+      var pod = namespace.object(Pod.class, "orders-nats-0");
+      String uid = pod.get().getMetadata().getUid();
+      namespace.putSecret(TestNamespace.TOKEN_SECRET, "token", "hunter2hunter2hunter2");
+      namespace.awaitStalled("InvalidToken");
+      assertThat(servers.accepting(token)).containsExactly(0);
+
+      namespace.putSecret(TestNamespace.TOKEN_SECRET, "token", token);
+      namespace.awaitReady();
+      assertThat(pod.get().getMetadata().getUid()).isEqualTo(uid);
+      assertThat(namespace.tokenGeneration()).isEqualTo(1);
     }
   }
 

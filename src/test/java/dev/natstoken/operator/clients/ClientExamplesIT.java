@@ -1,5 +1,6 @@
 package dev.natstoken.operator.clients;
 
+import dev.natstoken.operator.Patience;
 import dev.natstoken.operator.nats.token.Token;
 import io.nats.client.Connection;
 import io.nats.client.ErrorListener;
@@ -104,6 +105,7 @@ class ClientExamplesIT {
   private static Connection connect(LocalServer server, Token token) throws Exception {
     return Nats.connect(
         Options.builder()
+            .connectionTimeout(Patience.LIMIT)
             .server(server.url())
             .token(token.value().toCharArray())
             .errorListener(new ErrorListener() {})

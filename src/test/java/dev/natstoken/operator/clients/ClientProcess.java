@@ -89,6 +89,11 @@ public final class ClientProcess implements AutoCloseable {
     return this;
   }
 
+  /** The name of its connections. */
+  public String name() {
+    return name;
+  }
+
   /** Ends the traffic and returns what the client counted. */
   public Traffic stop() {
     try {

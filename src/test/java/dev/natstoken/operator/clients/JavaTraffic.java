@@ -63,7 +63,7 @@ final class JavaTraffic {
     }
     int status = 0;
     try (Connection connection = connect(Path.of(args[1]), args[2], args[3])) {
-      connection.flush(Duration.ofSeconds(5));
+      connection.flush(Duration.ofMinutes(2));
       switch (args[0]) {
         case "connect" -> say("ok");
         case "responder" -> respond(connection);
@@ -138,7 +138,7 @@ final class JavaTraffic {
     connection
         .createDispatcher(m -> connection.publish(m.getReplyTo(), m.getData()))
         .subscribe(SUBJECT, "responders");
-    connection.flush(Duration.ofSeconds(5));
+    connection.flush(Duration.ofMinutes(2));
     say("connected");
     awaitEnd();
   }
@@ -151,8 +151,8 @@ final class JavaTraffic {
     awaitEnd();
     tick.cancel(false);
     clock.shutdown();
-    clock.awaitTermination(5, TimeUnit.SECONDS);
-    CompletableFuture.allOf(requests.toArray(CompletableFuture[]::new)).get(10, TimeUnit.SECONDS);
+    clock.awaitTermination(2, TimeUnit.MINUTES);
+    CompletableFuture.allOf(requests.toArray(CompletableFuture[]::new)).get(2, TimeUnit.MINUTES);
     Map<String, Object> result = new LinkedHashMap<>();
     result.put("library", "jnats " + Nats.CLIENT_VERSION);
     result.put("sent", sent.get());

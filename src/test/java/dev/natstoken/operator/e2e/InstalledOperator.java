@@ -61,11 +61,13 @@ public final class InstalledOperator implements AutoCloseable {
   }
 
   /** One for so many tests alone, each with a namespace that all other operators leave to it. */
-  static InstalledOperator ofItsOwn(int tests) {
+  static InstalledOperator ofItsOwn(int tests, String... values) {
     KubernetesClient client = get().client();
     InstalledOperator own = new InstalledOperator(RunNamespaces.create(client));
     own.prepared.addAll(Reservation.ofNamespaces(client, own.namespace, tests));
-    own.release().apply("crds.enabled=false", Release.watching(own.prepared));
+    List<String> all = new ArrayList<>(List.of(values));
+    all.addAll(List.of("crds.enabled=false", Release.watching(own.prepared)));
+    own.release().apply(all.toArray(String[]::new));
     return own;
   }
 
@@ -90,7 +92,7 @@ public final class InstalledOperator implements AutoCloseable {
         new ArrayList<>(
             List.of("helm", "upgrade", "--install", RELEASE, "helm/nats-token-operator"));
     command.addAll(List.of("--namespace", NAMESPACE, "--create-namespace", "--take-ownership"));
-    command.addAll(List.of("--wait", "--timeout", "2m", "--set", "watchAnyNamespace=true"));
+    command.addAll(List.of("--wait", "--timeout", "5m", "--set", "watchAnyNamespace=true"));
     // Many tests wait for a resource to be Stalled.
     command.addAll(List.of("--set", "stalledAfter=5s"));
     // The CRD of the GitOps tests stays when they end, and is then Flux's.

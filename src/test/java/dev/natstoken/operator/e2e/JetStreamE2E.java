@@ -63,9 +63,7 @@ class JetStreamE2E {
         servers.awaitReady(s -> s.readyReplicas() == SERVERS);
         reporter.publishEntry("lost a pod", progress(traffic));
 
-        StreamTraffic.Result result = traffic.stop();
-        assertThat(result.acknowledged()).isGreaterThan(1000);
-        result.assertNoneLostAndNoneTwice();
+        traffic.stopAfter(1000).assertNoneLostAndNoneTwice();
         servers.assertServing(SERVERS);
       }
       servers.delete();

@@ -41,8 +41,8 @@ class JetStreamLimitsE2E {
         apply(servers, 8, 16, "labels: {}");
         reporter.publishEntry("without a memory limit", progress(inMemory, onDisk));
         assertThat(roll.fewestReady()).isEqualTo(SERVERS - 1);
-        assertNothingLost(inMemory.stop());
-        assertNothingLost(onDisk.stop());
+        inMemory.stopAfter(500).assertNoneLostAndNoneTwice();
+        onDisk.stopAfter(500).assertNoneLostAndNoneTwice();
       }
       servers.assertServing(SERVERS);
     }
@@ -71,11 +71,6 @@ class JetStreamLimitsE2E {
           .filteredOn("GOMEMLIMIT"::equals)
           .hasSize(limited ? 1 : 0);
     }
-  }
-
-  private static void assertNothingLost(StreamTraffic.Result result) {
-    assertThat(result.acknowledged()).isGreaterThan(500);
-    result.assertNoneLostAndNoneTwice();
   }
 
   private static String progress(StreamTraffic inMemory, StreamTraffic onDisk) {

@@ -29,9 +29,7 @@ class JetStreamVersionE2E {
         reporter.publishEntry("at " + OLD, "after " + inOld + " messages");
         apply(servers, NEW);
         assertThat(roll.fewestReady()).isEqualTo(SERVERS - 1);
-        StreamTraffic.Result result = traffic.stop();
-        assertThat(result.acknowledged()).isGreaterThan(inOld).isGreaterThan(500);
-        result.assertNoneLostAndNoneTwice();
+        traffic.stopAfter(Math.max(inOld, 500)).assertNoneLostAndNoneTwice();
       }
       servers.assertServing(SERVERS);
     }

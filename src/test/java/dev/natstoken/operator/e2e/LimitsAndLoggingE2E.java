@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.natstoken.operator.Patience;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.nats.client.Connection;
 import java.io.IOException;
@@ -81,7 +82,7 @@ class LimitsAndLoggingE2E {
     Pod pod = servers.pods().get(0);
     try (Connection client = Login.connect(TestServers.host(pod), servers.token())) {
       client.publish("greet", "abcdefghijklmnop".getBytes(StandardCharsets.UTF_8));
-      client.flush(Duration.ofSeconds(10));
+      client.flush(Patience.LIMIT);
     }
     return operator.client().pods().resource(pod).getLog();
   }

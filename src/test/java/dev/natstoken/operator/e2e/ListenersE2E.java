@@ -2,6 +2,7 @@ package dev.natstoken.operator.e2e;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.natstoken.operator.Patience;
 import dev.natstoken.operator.nats.RunningServer;
 import io.nats.client.Connection;
 import io.nats.client.ErrorListener;
@@ -24,7 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 @EndToEnd
 class ListenersE2E {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  /** jnats reports a rejected connection only after its timeout. */
+  private static final Duration REJECTION_TIMEOUT = Duration.ofSeconds(5);
 
   private static final List<Optional<String>> WRONG =
       List.of(Optional.empty(), Optional.of("not-the-token-0123456789"));
@@ -45,9 +47,14 @@ class ListenersE2E {
       try (Connection other = Login.connect(TestServers.host(servers.pods().get(1)), token);
           Connection browser = overWebSocket(host, Optional.of(token));
           RunningServer branch = leaf(host, "right", token + "@");
-          Connection atBranch = Nats.connect(branch.url())) {
+          Connection atBranch =
+              Nats.connect(
+                  Options.builder()
+                      .server(branch.url())
+                      .connectionTimeout(Patience.LIMIT)
+                      .build())) {
         Subscription arrivals = other.subscribe("greetings");
-        other.flush(PATIENCE);
+        other.flush(Patience.LIMIT);
         assertArrives(arrivals, browser, "from a browser");
         assertArrives(arrivals, atBranch, "from a branch");
       }
@@ -79,7 +86,7 @@ class ListenersE2E {
     Options.Builder options =
         Options.builder()
             .server("ws://" + host + ":8080")
-            .connectionTimeout(PATIENCE)
+            .connectionTimeout(WRONG.contains(token) ? REJECTION_TIMEOUT : Patience.LIMIT)
             .noReconnect()
             .errorListener(new ErrorListener() {});
     token.ifPresent(t -> options.token(t.toCharArray()));

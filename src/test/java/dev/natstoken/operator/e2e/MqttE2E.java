@@ -2,13 +2,13 @@ package dev.natstoken.operator.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.natstoken.operator.Patience;
 import dev.natstoken.operator.nats.MqttConnection;
 import dev.natstoken.operator.nats.MqttConnection.Arrivals;
 import dev.natstoken.operator.nats.MqttConnection.Way;
 import io.nats.client.Connection;
 import io.nats.client.Subscription;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -20,8 +20,6 @@ class MqttE2E {
 
   /** Where the node of the development cluster opens its ports. */
   private static final Way NODE = Way.plain("127.0.0.1", 30064);
-
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
 
   private final InstalledOperator operator = InstalledOperator.get();
 
@@ -46,9 +44,9 @@ class MqttE2E {
       try (Connection nats = Login.connect(host, token);
           MqttConnection client = mqtt.connect("thermometer", Optional.of(token))) {
         Subscription subscription = nats.subscribe("kitchen.temperature");
-        nats.flush(PATIENCE);
+        nats.flush(Patience.LIMIT);
         client.publish("kitchen/temperature", "21");
-        var message = subscription.nextMessage(PATIENCE);
+        var message = subscription.nextMessage(Patience.LIMIT);
         assertThat(new String(message.getData(), StandardCharsets.UTF_8)).isEqualTo("21");
         Arrivals arrivals = client.subscribe("kitchen/light");
         nats.publish("kitchen.light", "on".getBytes(StandardCharsets.UTF_8));

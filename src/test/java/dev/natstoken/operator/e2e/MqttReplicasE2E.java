@@ -71,12 +71,12 @@ class MqttReplicasE2E {
         servers.requestRotation("1");
         servers.awaitReady(s -> s.token().generation() == 2 && s.rotation() == null);
         assertThat(roll.fewestReady()).isEqualTo(SERVERS - 1);
+        Awaitility.await("published messages").until(() -> published.size() > 20);
       } finally {
         stopped.set(true);
       }
-      publisher.get(1, TimeUnit.MINUTES);
+      publisher.join();
       reporter.publishEntry("messages while away", Integer.toString(published.size()));
-      assertThat(published).hasSizeGreaterThan(20);
 
       assertThat(tls.isRefused(token)).as("with the former token").isTrue();
       try (MqttConnection lamp = tls.resume("lamp", Optional.of(servers.token()))) {

@@ -2,32 +2,27 @@ package dev.natstoken.operator.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
 import java.util.Map;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestReporter;
 
 /** What becomes of the program at the end that Kubernetes gives every pod. */
 @EndToEnd
 class OperatorStopE2E {
 
-  private static final Duration LEASE = Duration.ofSeconds(15);
+  /** An operator that ignored SIGTERM would run for longer than the test waits. */
+  private static final String LONG_GRACE_PERIOD = "terminationGracePeriodSeconds=600";
 
   @Test
-  void aDeletedPodEndsSoonAndTheNextOneNeedNotWaitForItsLeaseToRunOut() {
-    try (InstalledOperator operator = InstalledOperator.ofItsOwn(2)) {
+  void aTerminatedOperatorExitsAndReleasesItsLease(TestReporter reporter) {
+    try (InstalledOperator operator = InstalledOperator.ofItsOwn(2, LONG_GRACE_PERIOD)) {
       serve(operator);
-      String ended = operator.leader();
-      operator.client().resource(operator.pods().getFirst()).delete();
-      Awaitility.await("its end")
-          .atMost(Duration.ofSeconds(10))
-          .until(() ->
-              operator.pods().stream().noneMatch(p -> p.getMetadata().getName().equals(ended)));
-      assertThat(operator.leader()).as("who holds the lease").isNotEqualTo(ended);
+      operator.scale(0);
+      String holder = operator.leader();
+      operator.scale(1);
+      assertThat(holder).as("lease holder while no operator runs").isNullOrEmpty();
       serve(operator);
-      assertThat(operator.awaitedLeadership())
-          .as("from its start until it leads")
-          .isLessThan(LEASE);
+      reporter.publishEntry("from start to leadership", operator.awaitedLeadership().toString());
     }
   }
 

@@ -87,7 +87,7 @@ final class Release implements AutoCloseable {
   void apply(String... values) {
     List<String> command =
         new ArrayList<>(List.of(helm, "upgrade", "--install", NAME, CHART, "--take-ownership"));
-    command.addAll(List.of("--namespace", namespace, "--wait", "--timeout", "2m"));
+    command.addAll(List.of("--namespace", namespace, "--wait", "--timeout", "5m"));
     command.addAll(image());
     for (String value : values) {
       command.addAll(List.of("--set", value));
@@ -97,7 +97,7 @@ final class Release implements AutoCloseable {
   }
 
   void rollback() {
-    Commands.run(helm, "rollback", NAME, "--namespace", namespace, "--wait", "--timeout", "2m");
+    Commands.run(helm, "rollback", NAME, "--namespace", namespace, "--wait", "--timeout", "5m");
   }
 
   void uninstall() {

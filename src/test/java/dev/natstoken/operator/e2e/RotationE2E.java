@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.SoftAssertions.assertSoftly;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.natstoken.operator.FullSuite;
 import dev.natstoken.operator.InThread;
 import dev.natstoken.operator.api.NatsTokenAuthStatus;
@@ -13,6 +15,9 @@ import dev.natstoken.operator.clients.ConnectWith;
 import dev.natstoken.operator.clients.Place;
 import dev.natstoken.operator.clients.Traffic;
 import dev.natstoken.operator.status.Conditions;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,9 +53,6 @@ class RotationE2E {
 
   /** So that one request in 2,000 means something for each client: 20 requests/s, and a margin. */
   private static final int REQUESTS = 2100;
-
-  /** Long enough for so many on busy cores, which sent 2,046 in 115 s. */
-  private static final Duration TRAFFIC = Duration.ofSeconds(125);
 
   /**
    * So many of each library and token: what is counted is who asks. A server that goes sends one
@@ -105,7 +107,6 @@ class RotationE2E {
         Map<String, ClientProcess> clients = clients(many, former, "list");
         clients.putAll(clients(many, service, "Service"));
         running.addAll(clients.values());
-        Instant enough = Instant.now().plus(TRAFFIC);
         first.in("before");
         Instant requested = Instant.now();
         servers.requestRotation("1");
@@ -126,7 +127,8 @@ class RotationE2E {
               .extracting(s -> s.language())
               .contains("go", "python3", "java");
         }
-        Awaitility.await().atMost(TRAFFIC).until(() -> Instant.now().isAfter(enough));
+        clients.values().forEach(client -> awaitRequests(servers, client));
+        started.values().forEach(client -> awaitRequests(servers, client));
         assertThat(phase(servers.status())).isEqualTo("Overlap");
         clients.forEach((name, client) -> results.put(name, client.stop()));
         servers.apply(spec(replicas, "0s"));
@@ -149,6 +151,30 @@ class RotationE2E {
         assertLostFew(softly, results, place);
       });
     }
+  }
+
+  private static void awaitRequests(TestServers servers, ClientProcess client) {
+    Awaitility.await("requests from " + client.name())
+        .atMost(Duration.ofMinutes(15))
+        .pollDelay(Duration.ZERO)
+        .pollInterval(Duration.ofSeconds(2))
+        .until(() -> received(servers, client), count -> count >= REQUESTS);
+  }
+
+  /** Counts the messages that the servers received on the client's current connections. */
+  private static long received(TestServers servers, ClientProcess client) throws IOException {
+    long count = 0;
+    for (Pod pod : servers.pods()) {
+      URI connz = URI.create("http://" + TestServers.host(pod) + ":8222/connz?limit=10000");
+      try (var body = connz.toURL().openStream()) {
+        for (JsonNode connection : new ObjectMapper().readTree(body).path("connections")) {
+          if (connection.path("name").asText().equals(client.name())) {
+            count += connection.path("in_msgs").asLong();
+          }
+        }
+      }
+    }
+    return count;
   }
 
   private static void assertServed(SoftAssertions softly, String name, Traffic traffic) {

@@ -1,7 +1,5 @@
 package dev.natstoken.operator.e2e;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.natstoken.operator.FullSuite;
 import dev.natstoken.operator.TakesLong;
 import java.lang.reflect.Method;
@@ -100,9 +98,7 @@ class ServerLifecycleUnderKillsE2E {
           servers.requestRotation("1");
           meanwhile();
           servers.awaitReady(s -> s.token().generation() == 2 && s.rotation() == null);
-          StreamTraffic.Result result = traffic.stop();
-          assertThat(result.acknowledged()).isGreaterThan(100);
-          result.assertNoneLostAndNoneTwice();
+          traffic.stopAfter(100).assertNoneLostAndNoneTwice();
         }
         servers.assertServing(3);
       }

@@ -76,6 +76,12 @@ final class StreamTraffic implements AutoCloseable {
     return acknowledged.get();
   }
 
+  /** Stops once more than this number of messages has been acknowledged. */
+  Result stopAfter(long messages) throws Exception {
+    Awaitility.await(messages + " messages").until(() -> acknowledged() > messages);
+    return stop();
+  }
+
   /** Ends after a last acknowledgement and tells what came of it all. */
   Result stop() throws Exception {
     stopped.set(true);

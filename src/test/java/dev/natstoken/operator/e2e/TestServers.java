@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.natstoken.operator.AsUser;
 import dev.natstoken.operator.NotYet;
+import dev.natstoken.operator.Patience;
 import dev.natstoken.operator.Reported;
 import dev.natstoken.operator.SecretText;
 import dev.natstoken.operator.api.NatsTokenAuth;
@@ -227,7 +228,7 @@ final class TestServers implements AutoCloseable {
     try (Connection first = Login.connect(host(pods.get(0)), token);
         Connection last = Login.connect(host(pods.get(servers - 1)), token)) {
       Subscription subscription = last.subscribe("greet");
-      last.flush(Duration.ofSeconds(5));
+      last.flush(Patience.LIMIT);
       Awaitility.await("a message from the first server at the last")
           .until(() -> {
             first.publish("greet", "hello".getBytes(StandardCharsets.UTF_8));

@@ -2,19 +2,17 @@ package dev.natstoken.operator.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.natstoken.operator.TakesLong;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
+import java.time.Instant;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@TakesLong
 class HealthServerTest {
 
   @AutoClose private final ServedPages pages = new ServedPages();
@@ -38,13 +36,22 @@ class HealthServerTest {
   }
 
   @Test
+  void halfOpenConnectionsBlockNeitherProbesNorMetrics() throws Exception {
+    for (int i = 0; i < 8; i++) {
+      pages.hold(pages.probePort(), "G");
+      pages.hold(pages.metricsPort(), "G");
+    }
+    assertThat(pages.get(pages.probePort(), "/livez").statusCode()).isEqualTo(200);
+    assertThat(pages.get(pages.metricsPort(), "/metrics").statusCode()).isEqualTo(200);
+  }
+
+  @Test
   void aConnectionThatTricklesIsEnded() throws Exception {
     Socket socket = pages.hold(pages.probePort(), "G");
-    socket.setSoTimeout(15_000);
-    Awaitility.await("the end")
-        .atMost(Duration.ofSeconds(10))
-        .ignoreNoExceptions()
-        .until(() -> isEnded(socket));
+    // Connections are accepted in order, so the server has accepted the first one after this.
+    pages.get(pages.probePort(), "/livez");
+    pages.now = Instant.EPOCH.plusSeconds(5);
+    Awaitility.await("the end").ignoreNoExceptions().until(() -> isEnded(socket));
   }
 
   @ParameterizedTest
@@ -68,7 +75,7 @@ class HealthServerTest {
   @Test
   void anEndlessLineIsCutOff() throws Exception {
     Socket socket = pages.hold(pages.probePort(), "G".repeat(4096));
-    Awaitility.await("the end").atMost(ServedPages.AT_ONCE).until(() -> isEnded(socket));
+    Awaitility.await("the end").until(() -> isEnded(socket));
   }
 
   private static boolean isEnded(Socket socket) {

@@ -1,5 +1,6 @@
 package dev.natstoken.operator.health;
 
+import dev.natstoken.operator.Patience;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -9,27 +10,26 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
-import java.time.InstantSource;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
 /** A server of pages that a test changes, and who comes to it. */
 final class ServedPages implements AutoCloseable {
 
-  static final Duration AT_ONCE = Duration.ofSeconds(5);
-
   private final List<Socket> held = new ArrayList<>();
-  private final HttpClient client = HttpClient.newBuilder().connectTimeout(AT_ONCE).build();
+  private final HttpClient client = HttpClient.newBuilder().connectTimeout(Patience.LIMIT).build();
   private final HealthServer server;
   Answer live = Answer.ok("ok\n");
   boolean ready = true;
   String metrics = "a_metric 1\n";
 
+  /** The server's clock. No connection expires unless a test advances it. */
+  volatile Instant now = Instant.EPOCH;
+
   ServedPages() {
     try {
-      server =
-          new HealthServer(0, 0, () -> live, () -> ready, () -> metrics, InstantSource.system());
+      server = new HealthServer(0, 0, () -> live, () -> ready, () -> metrics, () -> now);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -60,7 +60,8 @@ final class ServedPages implements AutoCloseable {
   }
 
   static HttpRequest.Builder request(int port, String path) {
-    return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path)).timeout(AT_ONCE);
+    return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+        .timeout(Patience.LIMIT);
   }
 
   @Override

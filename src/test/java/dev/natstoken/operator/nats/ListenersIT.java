@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.natstoken.operator.FreePorts;
+import dev.natstoken.operator.Patience;
 import dev.natstoken.operator.nats.config.ConfigText;
 import dev.natstoken.operator.nats.config.GoldenConfigs;
 import io.nats.client.Connection;
@@ -27,6 +28,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("nats")
 class ListenersIT {
 
+  /** jnats reports a rejected connection only after its timeout. */
+  private static final Duration REJECTION_TIMEOUT = Duration.ofSeconds(2);
+
   private final int websocketPort = FreePorts.next();
   private final int leafNodesPort = FreePorts.next();
   private final GoldenConfigs.Texts texts =
@@ -45,21 +49,24 @@ class ListenersIT {
   @MethodSource("programs")
   void aWebSocketClientNeedsTheToken(Path program) throws Exception {
     try (var server = RunningServer.start(program, folder, texts);
-        Connection connection = overWebSocket(Optional.of(GoldenConfigs.TOKEN.value()))) {
+        Connection connection =
+            overWebSocket(Optional.of(GoldenConfigs.TOKEN.value()), Patience.LIMIT)) {
       assertThat(connection.getStatus()).isEqualTo(Connection.Status.CONNECTED);
       assertThat(connection.RTT()).isPositive();
-      assertThatThrownBy(() -> overWebSocket(Optional.of(GoldenConfigs.OTHER_TOKEN.value())))
+      assertThatThrownBy(() ->
+              overWebSocket(Optional.of(GoldenConfigs.OTHER_TOKEN.value()), REJECTION_TIMEOUT))
           .isInstanceOf(IOException.class);
-      assertThatThrownBy(() -> overWebSocket(Optional.empty())).isInstanceOf(IOException.class);
+      assertThatThrownBy(() -> overWebSocket(Optional.empty(), REJECTION_TIMEOUT))
+          .isInstanceOf(IOException.class);
       assertThat(log(folder)).contains("authentication error");
     }
   }
 
-  private Connection overWebSocket(Optional<String> token) throws Exception {
+  private Connection overWebSocket(Optional<String> token, Duration timeout) throws Exception {
     Options.Builder options =
         Options.builder()
             .server("ws://127.0.0.1:" + websocketPort)
-            .connectionTimeout(Duration.ofSeconds(2))
+            .connectionTimeout(timeout)
             .noReconnect()
             .errorListener(new ErrorListener() {});
     token.ifPresent(t -> options.token(t.toCharArray()));

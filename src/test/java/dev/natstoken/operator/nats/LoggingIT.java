@@ -3,12 +3,12 @@ package dev.natstoken.operator.nats;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.natstoken.operator.FreePorts;
+import dev.natstoken.operator.Patience;
 import dev.natstoken.operator.nats.config.GoldenConfigs;
 import io.nats.client.Connection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,7 +32,7 @@ class LoggingIT {
     try (var server = RunningServer.start(program, folder, texts);
         Connection client = server.connect()) {
       client.publish("greet", "a".repeat(1000).getBytes(StandardCharsets.UTF_8));
-      client.flush(Duration.ofSeconds(10));
+      client.flush(Patience.LIMIT);
     }
     assertThat(Files.readString(folder.resolve("server.log")))
         .contains("a".repeat(64))

@@ -9,8 +9,8 @@ import com.hivemq.client.mqtt.mqtt3.Mqtt3BlockingClient.Mqtt3Publishes;
 import com.hivemq.client.mqtt.mqtt3.Mqtt3ClientBuilder;
 import com.hivemq.client.mqtt.mqtt3.exceptions.Mqtt3ConnAckException;
 import com.hivemq.client.mqtt.mqtt3.message.connect.connack.Mqtt3ConnAckReturnCode;
+import dev.natstoken.operator.Patience;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.TrustManagerFactory;
@@ -24,7 +24,6 @@ public final class MqttConnection implements AutoCloseable {
   public static final int PORT = 1883;
 
   private static final String USER = "mqtt";
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
 
   private final Mqtt3BlockingClient client;
   private final Arrivals all;
@@ -132,7 +131,7 @@ public final class MqttConnection implements AutoCloseable {
     /** The next message, as topic and text; empty when none comes in time. */
     public Optional<String> next() throws InterruptedException {
       return publishes
-          .receive(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
+          .receive(Patience.LIMIT.toMillis(), TimeUnit.MILLISECONDS)
           .map(p -> p.getTopic() + " " + new String(p.getPayloadAsBytes(), StandardCharsets.UTF_8));
     }
   }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.hivemq.client.mqtt.exceptions.ConnectionClosedException;
 import com.hivemq.client.mqtt.exceptions.ConnectionFailedException;
 import dev.natstoken.operator.FreePorts;
+import dev.natstoken.operator.Patience;
 import dev.natstoken.operator.TestAuthority;
 import dev.natstoken.operator.nats.MqttConnection.Arrivals;
 import dev.natstoken.operator.nats.MqttConnection.Way;
@@ -17,7 +18,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.TrustManagerFactory;
@@ -31,7 +31,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 class MqttIT {
 
   private static final String HOST = "localhost";
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
   private static final Optional<String> TOKEN = Optional.of(GoldenConfigs.TOKEN.value());
 
   /** Whoever reads the configuration has the hash. */
@@ -62,9 +61,9 @@ class MqttIT {
         }
         try (MqttConnection client = way.connect("thermometer", TOKEN)) {
           Subscription subscription = nats.subscribe("kitchen.temperature");
-          nats.flush(PATIENCE);
+          nats.flush(Patience.LIMIT);
           client.publish("kitchen/temperature", "21");
-          var message = subscription.nextMessage(PATIENCE);
+          var message = subscription.nextMessage(Patience.LIMIT);
           assertThat(new String(message.getData(), StandardCharsets.UTF_8)).isEqualTo("21");
           Arrivals arrivals = client.subscribe("kitchen/#");
           nats.publish("kitchen.light", "on".getBytes(StandardCharsets.UTF_8));

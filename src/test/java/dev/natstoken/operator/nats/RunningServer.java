@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.natstoken.operator.FreePorts;
+import dev.natstoken.operator.Patience;
 import dev.natstoken.operator.Suite;
 import dev.natstoken.operator.nats.config.ConfigText;
 import dev.natstoken.operator.nats.config.GoldenConfigs;
@@ -155,6 +156,7 @@ public final class RunningServer implements AutoCloseable {
   Connection connect() throws IOException, InterruptedException {
     return Nats.connect(
         Options.builder()
+            .connectionTimeout(Patience.LIMIT)
             .server(url())
             .token(GoldenConfigs.TOKEN.value().toCharArray())
             .errorListener(new ErrorListener() {})

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.natstoken.operator.FreePorts;
+import dev.natstoken.operator.Patience;
 import dev.natstoken.operator.nats.config.GoldenConfigs;
 import dev.natstoken.operator.nats.token.Token;
 import dev.natstoken.operator.nats.token.TokenHasher;
@@ -100,6 +101,7 @@ class SecondServerIT {
       throws IOException, InterruptedException {
     return Nats.connect(
         Options.builder()
+            .connectionTimeout(Patience.LIMIT)
             .server(server.url())
             .token(token.value().toCharArray())
             .errorListener(new ErrorListener() {})
@@ -110,7 +112,7 @@ class SecondServerIT {
     Dispatcher dispatcher =
         answering.createDispatcher(m -> answering.publish(m.getReplyTo(), m.getData()));
     dispatcher.subscribe("question");
-    answering.flush(Duration.ofSeconds(5));
+    answering.flush(Patience.LIMIT);
     byte[] question = "well?".getBytes(StandardCharsets.UTF_8);
     Awaitility.await("an answer across the route")
         .until(() -> asking.request("question", question, Duration.ofMillis(500)) != null);

@@ -1,13 +1,13 @@
 package dev.natstoken.operator.observed;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assertions.assertTimeout;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
+import dev.natstoken.operator.Patience;
 import dev.natstoken.operator.nats.token.Token;
 import dev.natstoken.operator.nats.token.TokenHash;
 import dev.natstoken.operator.nats.token.TokenHasher;
 import java.security.SecureRandom;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class VerifiedHashesTest {
@@ -30,10 +30,11 @@ class VerifiedHashesTest {
     TokenHash slow = new TokenHasher(new SecureRandom()).hash(TOKEN, 10);
     verified.verifies(slow, TOKEN);
     verified.verifies(slow, OTHER);
-    assertTimeout(
-        Duration.ofSeconds(1),
+    // Without the cache, this takes more than half an hour.
+    assertTimeoutPreemptively(
+        Patience.LIMIT,
         () -> {
-          for (int i = 0; i < 1000; i++) {
+          for (int i = 0; i < 20_000; i++) {
             assertThat(verified.verifies(slow, TOKEN)).isTrue();
             assertThat(verified.verifies(slow, OTHER)).isFalse();
           }

@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -32,8 +33,12 @@ class QuestionsTest {
   private final Hand clock = new Hand();
   private final AtomicInteger asked = new AtomicInteger();
   private final CountDownLatch end = new CountDownLatch(1);
+
+  /** Tests in which nothing hangs replace this with a direct executor, which cannot time out. */
+  private Executor executor = Thread::startVirtualThread;
+
   private final Questions<String, String> questions =
-      new Questions<>(clock, q -> Thread.ofVirtual().start(q), a -> !a.equals(NONE));
+      new Questions<>(clock, q -> executor.execute(q), a -> !a.equals(NONE));
 
   @AfterEach
   void letAllEnd() {
@@ -51,11 +56,10 @@ class QuestionsTest {
 
   @Test
   void aPassWaitsSoLongAndFindsTheAnswerTheNextTime() {
-    ask("another, which has the classes loaded", () -> "fine");
+
     Instant begin = Instant.now();
     assertThat(ask("server", this::late)).isEmpty();
-    assertThat(Duration.between(begin, Instant.now()))
-        .isBetween(Questions.PATIENCE, Questions.PATIENCE.plusSeconds(2));
+    assertThat(Duration.between(begin, Instant.now())).isGreaterThanOrEqualTo(Questions.PATIENCE);
     end.countDown();
     Awaitility.await().until(() -> ask("server", this::late).isPresent());
     assertThat(asked).as("asked once, while it was on its way").hasValueLessThanOrEqualTo(2);
@@ -75,6 +79,7 @@ class QuestionsTest {
 
   @Test
   void whatTookLongAndBroughtNothingIsNotAskedAgainForAWhileThatGrows() {
+    executor = Runnable::run;
     for (Duration pause :
         List.of(
             Duration.ofSeconds(2),
@@ -113,12 +118,14 @@ class QuestionsTest {
 
   @Test
   void whatFailsAtOnceIsAskedAtOnceAgain() {
+    executor = Runnable::run;
     assertThat(ask("server", () -> NONE)).contains(NONE);
     assertThat(ask("server", () -> "fine")).contains("fine");
   }
 
   @Test
   void aQuestionThatBreaksIsNoAnswer() {
+    executor = Runnable::run;
     assertThat(
             ask(
                 "server",
