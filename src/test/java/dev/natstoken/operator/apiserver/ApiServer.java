@@ -1,6 +1,5 @@
 package dev.natstoken.operator.apiserver;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.natstoken.operator.Kubectl;
@@ -18,13 +17,10 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.awaitility.Awaitility;
@@ -36,6 +32,12 @@ import org.awaitility.Awaitility;
 public final class ApiServer {
 
   static final String OPERATOR_AGENT = "operator-under-test";
+
+  /** OpenShift enables this plugin, which requires extra permissions to set owner references. */
+  private static final String OWNER_REFERENCE_CHECKS =
+      "--enable-admission-plugins=OwnerReferencesPermissionEnforcement";
+
+  private static final int SERVICE_CIDR_SINCE = 33;
 
   private static ApiServer running;
 
@@ -72,12 +74,18 @@ public final class ApiServer {
                 .withStartupTimeout((int) Duration.ofMinutes(2).toMillis())
                 .withApiServerFlags(audit.flags())
                 .withApiServerFlags(List.of("--token-auth-file=" + tokens(folder)))
-                .withApiServerFlags(MutatingPolicy.FLAGS)
+                .withApiServerFlags(MutatingPolicy.flags())
+                .withApiServerFlags(List.of(OWNER_REFERENCE_CHECKS))
                 .build());
     server.start();
     Runtime.getRuntime().addShutdownHook(new Thread(server::stop));
     client = client("test");
     install(client);
+  }
+
+  /** The minor version of Kubernetes under test, such as 29 for 1.29.4. */
+  public static int minorVersion() {
+    return Integer.parseInt(System.getProperty("kubernetes.version").split("\\.", -1)[1]);
   }
 
   private Path tokens(Path folder) {
@@ -140,17 +148,6 @@ public final class ApiServer {
     return server.getKubeConfigYaml();
   }
 
-  /** What a program needs to be the administrator of it as if it ran in a pod. */
-  Map<String, String> podEnvironment(Path folder) throws IOException {
-    Config config = config();
-    String authority =
-        config.getCaCertData() == null
-            ? Files.readString(Path.of(config.getCaCertFile()))
-            : new String(Base64.getDecoder().decode(config.getCaCertData()), UTF_8);
-    return new PodAccess(URI.create(config.getMasterUrl()), authority, administrator)
-        .environment(folder);
-  }
-
   /** kubectl with the plugin, for an administrator whose namespace is this. */
   Kubectl kubectl(String namespace) {
     return new Kubectl(kubeConfig(), namespace);
@@ -167,7 +164,9 @@ public final class ApiServer {
 
   /** What each new API server needs for the tests. */
   static void install(KubernetesClient client) {
-    ServiceAddresses.add(client);
+    if (minorVersion() >= SERVICE_CIDR_SINCE) {
+      ServiceAddresses.add(client);
+    }
     List.of(NatsTokenAuth.class, NatsTokenAccess.class).forEach(kind -> install(client, kind));
   }
 

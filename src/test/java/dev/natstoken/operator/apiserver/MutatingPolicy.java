@@ -15,15 +15,12 @@ import java.util.List;
  */
 final class MutatingPolicy implements AutoCloseable {
 
-  /** Off by default in Kubernetes 1.34. */
-  static final List<String> FLAGS =
-      List.of(
-          "--feature-gates=MutatingAdmissionPolicy=true",
-          "--runtime-config=admissionregistration.k8s.io/v1beta1=true");
+  private static final int BETA_SINCE = 34;
+  private static final int STABLE_SINCE = 36;
 
   private static final String OBJECTS =
       """
-      apiVersion: admissionregistration.k8s.io/v1beta1
+      apiVersion: admissionregistration.k8s.io/$VERSION
       kind: MutatingAdmissionPolicy
       metadata:
         name: changes-$NAMESPACE
@@ -45,7 +42,7 @@ final class MutatingPolicy implements AutoCloseable {
               expression: >-
                 $EXPRESSION
       ---
-      apiVersion: admissionregistration.k8s.io/v1beta1
+      apiVersion: admissionregistration.k8s.io/$VERSION
       kind: MutatingAdmissionPolicyBinding
       metadata:
         name: changes-$NAMESPACE
@@ -66,11 +63,25 @@ final class MutatingPolicy implements AutoCloseable {
   MutatingPolicy(String namespace, String resource, String expression, HasMetadata seen) {
     objects =
         OBJECTS
+            .replace("$VERSION", isBeta() ? "v1beta1" : "v1")
             .replace("$NAMESPACE", namespace)
             .replace("$RESOURCE", resource)
             .replace("$EXPRESSION", expression);
     client.load(yaml()).create();
     TestNamespace.await("the policy").until(() -> changes(seen));
+  }
+
+  /** API server flags that enable the beta API. This class does not work before Kubernetes 1.34. */
+  static List<String> flags() {
+    return isBeta()
+        ? List.of(
+            "--feature-gates=MutatingAdmissionPolicy=true",
+            "--runtime-config=admissionregistration.k8s.io/v1beta1=true")
+        : List.of();
+  }
+
+  private static boolean isBeta() {
+    return ApiServer.minorVersion() >= BETA_SINCE && ApiServer.minorVersion() < STABLE_SINCE;
   }
 
   private InputStream yaml() {
