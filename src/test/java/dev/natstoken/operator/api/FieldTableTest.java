@@ -28,29 +28,19 @@ class FieldTableTest {
           "networkPolicy.scrapers");
 
   @Test
-  void theReferenceShowsTheFieldsOfTheSpec() {
-    GoldenFile.sectionMatches(
-        Path.of("docs/reference/fields.md"), "fields", table(NatsTokenAuth.class, "spec"));
-  }
-
-  @Test
-  void theDocumentationOfConditionsShowsTheFieldsOfTheStatus() {
-    GoldenFile.sectionMatches(
-        Path.of("docs/reference/conditions.md"), "fields", table(NatsTokenAuth.class, "status"));
-  }
-
-  @Test
-  void thePageOfAccessesShowsTheirFields() {
-    Path page = Path.of("docs/tasks/cross-namespace-access.md");
-    GoldenFile.sectionMatches(page, "fields", table(NatsTokenAccess.class, "spec"));
-    GoldenFile.sectionMatches(page, "status", table(NatsTokenAccess.class, "status"));
+  void theReferenceListsEveryField() {
+    Path page = Path.of("docs/reference/fields.md");
+    GoldenFile.sectionMatches(page, "fields", table(NatsTokenAuth.class, "spec"));
+    GoldenFile.sectionMatches(page, "status", table(NatsTokenAuth.class, "status"));
+    GoldenFile.sectionMatches(page, "access-spec", table(NatsTokenAccess.class, "spec"));
+    GoldenFile.sectionMatches(page, "access-status", table(NatsTokenAccess.class, "status"));
   }
 
   private static String table(Class<? extends CustomResource<?, ?>> kind, String part) {
     var crd = Serialization.unmarshal(GeneratedCrd.yaml(kind), CustomResourceDefinition.class);
     JSONSchemaProps schema = crd.getSpec().getVersions().get(0).getSchema().getOpenAPIV3Schema();
     List<String> rows = new ArrayList<>();
-    rows.add("| field | type and limits | meaning |");
+    rows.add("| Field | Type and limits | Description |");
     rows.add("|---|---|---|");
     addRows(rows, "", schema.getProperties().get(part));
     return String.join("\n", rows) + "\n";
@@ -90,6 +80,7 @@ class FieldTableTest {
     addRange(words, field.getMinimum(), field.getMaximum(), "");
     addRange(words, field.getMinLength(), field.getMaxLength(), " characters");
     addRange(words, field.getMinItems(), field.getMaxItems(), " items");
+    addRange(words, field.getMinProperties(), field.getMaxProperties(), " entries");
     if (field.getDefault() != null) {
       words.add("default `" + field.getDefault() + "`");
     }
