@@ -74,7 +74,8 @@ spec:
                     'app.kubernetes.io/instance', 'app.kubernetes.io/managed-by',
                     'controller-revision-hash']))
                 - message: all annotations together may have up to 16384 characters
-                  rule: self.map(k, size(k) + size(self[k])).sum() <= 16384
+                  rule: '[self.map(k, size(k) + size(self[k]))].all(sizes, sizes.sum()
+                    <= 16384)'
               authRef:
                 description: The NatsTokenAuth whose token is wanted. Its owner must
                   name this namespace in spec.allowedNamespaces there.
@@ -140,7 +141,8 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - message: all keys and texts together may have up to 16384 characters
-                  rule: self.map(k, size(k) + size(self[k])).sum() <= 16384
+                  rule: '[self.map(k, size(k) + size(self[k]))].all(sizes, sizes.sum()
+                    <= 16384)'
                 - message: 'a key must be one of a Secret: up to 253 letters, digits,
                     ''-'', ''_'' and ''.'''
                   rule: self.all(k, size(k) <= 253 && k.matches('^[-._a-zA-Z0-9]+$')
@@ -207,11 +209,17 @@ spec:
                   of the NatsTokenAuth; absent without the Secret.
                 type: integer
             type: object
+          metadata:
+            properties:
+              name:
+                type: string
+            type: object
         required:
         - spec
         type: object
         x-kubernetes-validations:
-        - message: 'metadata.name must contain only lower-case letters, digits and
+        - fieldPath: .metadata.name
+          message: 'metadata.name must contain only lower-case letters, digits and
             ''-'', and have at most 63 characters: it becomes a label of the Secret'
           rule: self.metadata.name.matches('^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$')
     served: true

@@ -375,34 +375,34 @@ spec:
                     description: Most client connections of one server (max_connections),
                       nats-server's 65,536 if absent. The operator's proof needs one
                       of them.
-                    maximum: 1000000.0
-                    minimum: 1.0
+                    maximum: 1000000
+                    minimum: 1
                     type: integer
                   maxControlLine:
                     description: 'Longest protocol line in bytes, which bounds subject
                       and queue names together (max_control_line): 4 KiB, nats-server''s
                       own if absent, to 1 MiB.'
-                    maximum: 1048576.0
-                    minimum: 4096.0
+                    maximum: 1048576
+                    minimum: 4096
                     type: integer
                   maxPayload:
                     description: 'Largest message payload in bytes (max_payload):
                       1 KiB to 64 MiB, nats-server''s 1 MiB if absent.'
-                    maximum: 6.7108864E7
-                    minimum: 1024.0
+                    maximum: 67108864
+                    minimum: 1024
                     type: integer
                   maxPending:
                     description: 'Bytes that may wait for one slow client before it
                       is cut off (max_pending): 64 KiB to 1 GiB, nats-server''s 64
                       MiB if absent. Not less than maxPayload.'
-                    maximum: 1.073741824E9
-                    minimum: 65536.0
+                    maximum: 1073741824
+                    minimum: 65536
                     type: integer
                   maxSubscriptions:
                     description: Most subscriptions of one connection (max_subscriptions),
                       without limit if absent.
-                    maximum: 1.0E7
-                    minimum: 1.0
+                    maximum: 10000000
+                    minimum: 1
                     type: integer
                   pingInterval:
                     description: How often a server asks an idle client whether it
@@ -418,8 +418,8 @@ spec:
                   pingMax:
                     description: Unanswered pings after which a client is cut off
                       (ping_max), nats-server's 2 if absent.
-                    maximum: 100.0
-                    minimum: 1.0
+                    maximum: 100
+                    minimum: 1
                     type: integer
                   writeDeadline:
                     description: How long a write to a client may block before the
@@ -460,8 +460,8 @@ spec:
                     description: 'Bytes of a payload after which its trace is cut
                       off (max_traced_msg_len): 1 to 1 MiB, all of it if absent. It
                       means something only with trace.'
-                    maximum: 1048576.0
-                    minimum: 1.0
+                    maximum: 1048576
+                    minimum: 1
                     type: integer
                   trace:
                     description: Log every protocol message, false by default. Subjects
@@ -505,7 +505,7 @@ spec:
                               - type: integer
                               - type: string
                               maxLength: 24
-                              minimum: 0.0
+                              minimum: 0
                               pattern: ^[0-9]{1,12}(\.[0-9]{1,9})?(([KMGTPE]i)|[mkMGTPE])?$
                               x-kubernetes-int-or-string: true
                             description: 'What may be used at most, such as {memory:
@@ -522,7 +522,7 @@ spec:
                               - type: integer
                               - type: string
                               maxLength: 24
-                              minimum: 0.0
+                              minimum: 0
                               pattern: ^[0-9]{1,12}(\.[0-9]{1,9})?(([KMGTPE]i)|[mkMGTPE])?$
                               x-kubernetes-int-or-string: true
                             description: 'What a node must have free, such as {cpu:
@@ -538,9 +538,10 @@ spec:
                         - message: a request must not be higher than the limit of
                             the same name
                           rule: '!has(self.requests) || !has(self.limits) || self.requests.all(k,
-                            !(k in self.limits) || !isQuantity(string(self.requests[k]))
-                            || !isQuantity(string(self.limits[k])) || quantity(string(self.requests[k])).compareTo(quantity(string(self.limits[k])))
-                            <= 0)'
+                            !(k in self.limits) || [{''requests'': self.requests[k],
+                            ''limits'': self.limits[k]}].all(p, !isQuantity(string(p.requests))
+                            || !isQuantity(string(p.limits)) || quantity(string(p.requests)).compareTo(quantity(string(p.limits)))
+                            <= 0))'
                       version:
                         description: Version of the exporter and tag of its image,
                           0.20.1 by default.
@@ -666,8 +667,8 @@ spec:
                       may leave unacknowledged (max_ack_pending), 1024 if absent.
                       Those of a session together may have 65535, a subscription to
                       # counts twice. For new subscriptions.'
-                    maximum: 65535.0
-                    minimum: 1.0
+                    maximum: 65535
+                    minimum: 1
                     type: integer
                   rejectQos2Publish:
                     description: Cut off a client that publishes with QoS 2 (reject_qos2_publish),
@@ -679,8 +680,8 @@ spec:
                       As many as there are, but not more than 3, if absent. Counts
                       when the first client of MQTT ever connects; later `nats stream
                       edit` changes it.'
-                    maximum: 5.0
-                    minimum: 1.0
+                    maximum: 5
+                    minimum: 1
                     type: integer
                 required:
                 - enabled
@@ -1081,8 +1082,8 @@ spec:
                                   type: object
                                 weight:
                                   description: How much it counts, from 1 to 100.
-                                  maximum: 100.0
-                                  minimum: 1.0
+                                  maximum: 100
+                                  minimum: 1
                                   type: integer
                               required:
                               - weight
@@ -1341,8 +1342,8 @@ spec:
                                   type: object
                                 weight:
                                   description: How much it counts, from 1 to 100.
-                                  maximum: 100.0
-                                  minimum: 1.0
+                                  maximum: 100
+                                  minimum: 1
                                   type: integer
                               required:
                               - weight
@@ -1664,8 +1665,8 @@ spec:
                                   type: object
                                 weight:
                                   description: How much it counts, from 1 to 100.
-                                  maximum: 100.0
-                                  minimum: 1.0
+                                  maximum: 100
+                                  minimum: 1
                                   type: integer
                               required:
                               - weight
@@ -1839,7 +1840,8 @@ spec:
                     type: object
                     x-kubernetes-validations:
                     - message: all annotations together may have up to 16384 characters
-                      rule: self.map(k, size(k) + size(self[k])).sum() <= 16384
+                      rule: '[self.map(k, size(k) + size(self[k]))].all(sizes, sizes.sum()
+                        <= 16384)'
                     - message: 'a key must be a valid label or annotation key and
                         none of the operator''s own: app.kubernetes.io/name, instance
                         and managed-by, and natstoken.dev/*'
@@ -1896,7 +1898,7 @@ spec:
                           - type: integer
                           - type: string
                           maxLength: 24
-                          minimum: 0.0
+                          minimum: 0
                           pattern: ^[0-9]{1,12}(\.[0-9]{1,9})?(([KMGTPE]i)|[mkMGTPE])?$
                           x-kubernetes-int-or-string: true
                         description: 'What may be used at most, such as {memory: 1Gi}.'
@@ -1912,7 +1914,7 @@ spec:
                           - type: integer
                           - type: string
                           maxLength: 24
-                          minimum: 0.0
+                          minimum: 0
                           pattern: ^[0-9]{1,12}(\.[0-9]{1,9})?(([KMGTPE]i)|[mkMGTPE])?$
                           x-kubernetes-int-or-string: true
                         description: 'What a node must have free, such as {cpu: 500m,
@@ -1928,14 +1930,15 @@ spec:
                     - message: a request must not be higher than the limit of the
                         same name
                       rule: '!has(self.requests) || !has(self.limits) || self.requests.all(k,
-                        !(k in self.limits) || !isQuantity(string(self.requests[k]))
-                        || !isQuantity(string(self.limits[k])) || quantity(string(self.requests[k])).compareTo(quantity(string(self.limits[k])))
-                        <= 0)'
+                        !(k in self.limits) || [{''requests'': self.requests[k], ''limits'':
+                        self.limits[k]}].all(p, !isQuantity(string(p.requests)) ||
+                        !isQuantity(string(p.limits)) || quantity(string(p.requests)).compareTo(quantity(string(p.limits)))
+                        <= 0))'
                   runAsUser:
                     description: Number of the user and of the group that the servers
                       run as and own their volumes as, 1000 by default. Never root.
-                    maximum: 2.147483647E9
-                    minimum: 1.0
+                    maximum: 2147483647
+                    minimum: 1
                     type: integer
                   serviceAccountName:
                     description: 'Name of a ServiceAccount of this namespace for the
@@ -2051,7 +2054,7 @@ spec:
                           type: array
                         maxSkew:
                           description: By how many pods two places may differ.
-                          minimum: 1.0
+                          minimum: 1
                           type: integer
                         minDomains:
                           description: How many places there should be at least.
@@ -2104,8 +2107,8 @@ spec:
               replicas:
                 description: Number of NATS servers, 1 to 64, 1 by default. More than
                   one form a full-mesh NATS cluster.
-                maximum: 64.0
-                minimum: 1.0
+                maximum: 64
+                minimum: 1
                 type: integer
               requireProof:
                 description: 'Whether servers that could not be proved (Verified is
@@ -2261,7 +2264,8 @@ spec:
                     type: object
                     x-kubernetes-validations:
                     - message: all annotations together may have up to 16384 characters
-                      rule: self.map(k, size(k) + size(self[k])).sum() <= 16384
+                      rule: '[self.map(k, size(k) + size(self[k]))].all(sizes, sizes.sum()
+                        <= 16384)'
                     - message: 'a key must be a valid label or annotation key and
                         none of the operator''s own: app.kubernetes.io/name, instance
                         and managed-by, and natstoken.dev/*'
@@ -2281,8 +2285,8 @@ spec:
                   externalPort:
                     description: Port that goes with externalHost; if absent, nodePort
                       with type NodePort, else 4222.
-                    maximum: 65535.0
-                    minimum: 1.0
+                    maximum: 65535
+                    minimum: 1
                     type: integer
                   externalTrafficPolicy:
                     description: Whether traffic from outside may go over other nodes
@@ -2321,8 +2325,8 @@ spec:
                         'controller-revision-hash']))
                   leafNodesNodePort:
                     description: Like nodePort, for leaf nodes. Needs leafNodes.enabled.
-                    maximum: 65535.0
-                    minimum: 1.0
+                    maximum: 65535
+                    minimum: 1
                     type: integer
                   loadBalancerClass:
                     description: Which load balancer takes care of the Service, the
@@ -2342,14 +2346,14 @@ spec:
                     type: array
                   mqttNodePort:
                     description: Like nodePort, for MQTT clients. Needs mqtt.enabled.
-                    maximum: 65535.0
-                    minimum: 1.0
+                    maximum: 65535
+                    minimum: 1
                     type: integer
                   nodePort:
                     description: Port at every node, within the Kubernetes cluster's
                       range (30000 to 32767 as a rule); any free one if absent.
-                    maximum: 65535.0
-                    minimum: 1.0
+                    maximum: 65535
+                    minimum: 1
                     type: integer
                   type:
                     description: 'How the Service is reached: ClusterIP (the default)
@@ -2362,8 +2366,8 @@ spec:
                     type: string
                   websocketNodePort:
                     description: Like nodePort, for WebSocket clients. Needs websocket.enabled.
-                    maximum: 65535.0
-                    minimum: 1.0
+                    maximum: 65535
+                    minimum: 1
                     type: integer
                 type: object
                 x-kubernetes-validations:
@@ -2445,8 +2449,8 @@ spec:
                       4 to 14. The servers pay it at every login. 4 by default for
                       a generated token, which no cost makes safer, and 10 for a token
                       of your own.
-                    maximum: 14.0
-                    minimum: 4.0
+                    maximum: 14
+                    minimum: 4
                     type: integer
                   deletionPolicy:
                     description: Whether the token Secret goes with this resource
@@ -2495,7 +2499,8 @@ spec:
                         type: object
                         x-kubernetes-validations:
                         - message: all annotations together may have up to 16384 characters
-                          rule: self.map(k, size(k) + size(self[k])).sum() <= 16384
+                          rule: '[self.map(k, size(k) + size(self[k]))].all(sizes,
+                            sizes.sum() <= 16384)'
                         - message: 'a key must be a valid label or annotation key
                             and none of the operator''s own: app.kubernetes.io/name,
                             instance and managed-by, and natstoken.dev/*'
@@ -2536,7 +2541,8 @@ spec:
                         x-kubernetes-validations:
                         - message: all keys and texts together may have up to 16384
                             characters
-                          rule: self.map(k, size(k) + size(self[k])).sum() <= 16384
+                          rule: '[self.map(k, size(k) + size(self[k]))].all(sizes,
+                            sizes.sum() <= 16384)'
                         - message: 'a key must be one of a Secret: up to 253 letters,
                             digits, ''-'', ''_'' and ''.'''
                           rule: self.all(k, size(k) <= 253 && k.matches('^[-._a-zA-Z0-9]+$')
@@ -2755,17 +2761,25 @@ spec:
                   at the end of a roll.
                 type: string
             type: object
+          metadata:
+            properties:
+              name:
+                type: string
+            type: object
         type: object
         x-kubernetes-validations:
-        - message: 'metadata.name must start with a letter, contain only lower-case
+        - fieldPath: .metadata.name
+          message: 'metadata.name must start with a letter, contain only lower-case
             letters, digits and ''-'', and have at most 47 characters: it becomes
             part of Service and pod names'
           rule: self.metadata.name.matches('^[a-z]([-a-z0-9]{0,45}[a-z0-9])?$')
-        - message: 'spec.rotation.interval cannot go with spec.token.existingSecret:
+        - fieldPath: .spec.rotation.interval
+          message: 'spec.rotation.interval cannot go with spec.token.existingSecret:
             that token changes when the owner of the Secret changes it'
           rule: '!has(self.spec) || !has(self.spec.rotation) || !has(self.spec.rotation.interval)
             || !has(self.spec.token) || !has(self.spec.token.existingSecret)'
-        - message: 'spec.serverRef names servers that somebody else runs: only token,
+        - fieldPath: .spec.serverRef
+          message: 'spec.serverRef names servers that somebody else runs: only token,
             rotation.interval, rotation.window, authTimeout, commonLabels, clusterDomain,
             requireProof, paused and allowedNamespaces go with it. There is no overlap:
             every server has one configuration'
@@ -2776,34 +2790,40 @@ spec:
             || has(self.spec.mqtt) || has(self.spec.leafNodes) || has(self.spec.jetstream)
             || has(self.spec.tls) || has(self.spec.monitoring) || (has(self.spec.rotation)
             && (has(self.spec.rotation.overlap) || has(self.spec.rotation.surge))))'
-        - message: 'spec.serverRef cannot be added, changed or removed: make another
+        - fieldPath: .spec.serverRef
+          message: 'spec.serverRef cannot be added, changed or removed: make another
             NatsTokenAuth instead'
           rule: '(has(self.spec) && has(self.spec.serverRef) && has(self.spec.serverRef.name)
             ? self.spec.serverRef.name : '''') == (has(oldSelf.spec) && has(oldSelf.spec.serverRef)
             && has(oldSelf.spec.serverRef.name) ? oldSelf.spec.serverRef.name : '''')'
-        - message: 'spec.jetstream cannot be added to or taken from a resource that
+        - fieldPath: .spec.jetstream
+          message: 'spec.jetstream cannot be added to or taken from a resource that
             exists: while its servers restart one by one, those that store could not
             agree. Create another NatsTokenAuth with it and move the clients'
           rule: (has(self.spec) && has(self.spec.jetstream)) == (has(oldSelf.spec)
             && has(oldSelf.spec.jetstream))
-        - message: 'spec.jetstream.fileStore cannot be added to or taken from a resource
+        - fieldPath: .spec.jetstream.fileStore
+          message: 'spec.jetstream.fileStore cannot be added to or taken from a resource
             that exists: a StatefulSet keeps its kind of volumes. Create another NatsTokenAuth
             and move the clients'
           rule: '!has(self.spec) || !has(self.spec.jetstream) || !has(oldSelf.spec)
             || !has(oldSelf.spec.jetstream) || has(self.spec.jetstream.fileStore)
             == has(oldSelf.spec.jetstream.fileStore)'
-        - message: 'spec.replicas cannot be lowered with spec.jetstream: streams would
+        - fieldPath: .spec.replicas
+          message: 'spec.replicas cannot be lowered with spec.jetstream: streams would
             lose the replicas on the servers that go'
           rule: '!has(self.spec) || !has(self.spec.jetstream) || !has(oldSelf.spec)
             || !has(oldSelf.spec.jetstream) || (has(self.spec.replicas) ? self.spec.replicas
             : 1) >= (has(oldSelf.spec.replicas) ? oldSelf.spec.replicas : 1)'
-        - message: 'spec.replicas cannot go from 1 to more with spec.jetstream: nats-server
+        - fieldPath: .spec.replicas
+          message: 'spec.replicas cannot go from 1 to more with spec.jetstream: nats-server
             deletes the streams of a single server that joins others. Create another
             NatsTokenAuth, with 3 replicas, and copy the streams'
           rule: '!has(self.spec) || !has(self.spec.jetstream) || !has(oldSelf.spec)
             || !has(oldSelf.spec.jetstream) || (has(oldSelf.spec.replicas) && oldSelf.spec.replicas
             > 1) || !has(self.spec.replicas) || self.spec.replicas == 1'
-        - message: 'spec.jetstream.fileStore.pvc.size cannot be less than the claims
+        - fieldPath: .spec.jetstream.fileStore.pvc.size
+          message: 'spec.jetstream.fileStore.pvc.size cannot be less than the claims
             have by now, see status.claimSize: a claim cannot shrink'
           rule: '!has(self.spec) || !has(self.spec.jetstream) || !has(self.spec.jetstream.fileStore)
             || !has(oldSelf.spec) || !has(oldSelf.spec.jetstream) || !has(oldSelf.spec.jetstream.fileStore)
@@ -2811,7 +2831,8 @@ spec:
             oldSelf.status.claimSize].exists(s, !isQuantity(s)) || self.spec.jetstream.fileStore.pvc.size
             == oldSelf.spec.jetstream.fileStore.pvc.size || quantity(self.spec.jetstream.fileStore.pvc.size).compareTo(quantity(oldSelf.status.claimSize))
             >= 0'
-        - message: 'spec.jetstream.memoryStore.maxSize must be less than the memory
+        - fieldPath: .spec.jetstream.memoryStore.maxSize
+          message: 'spec.jetstream.memoryStore.maxSize must be less than the memory
             limit in spec.pod.resources: the kernel would kill a server before its
             streams are full'
           rule: '!has(self.spec) || !has(self.spec.jetstream) || !has(self.spec.jetstream.memoryStore)
@@ -2820,23 +2841,28 @@ spec:
             string(self.spec.pod.resources.limits[''memory''])].exists(s, !isQuantity(s))
             || quantity(self.spec.jetstream.memoryStore.maxSize).compareTo(quantity(string(self.spec.pod.resources.limits[''memory''])))
             < 0'
-        - message: 'spec.mqtt needs spec.jetstream.fileStore: sessions, retained messages
+        - fieldPath: .spec.mqtt
+          message: 'spec.mqtt needs spec.jetstream.fileStore: sessions, retained messages
             and those of QoS 1 and 2 are kept in streams on disk. A resource that
             exists cannot get it: create another NatsTokenAuth with both'
           rule: '!has(self.spec) || !has(self.spec.mqtt) || !self.spec.mqtt.enabled
             || (has(self.spec.jetstream) && has(self.spec.jetstream.fileStore))'
-        - message: 'spec.mqtt.streamReplicas must not be more than spec.replicas:
+        - fieldPath: .spec.mqtt.streamReplicas
+          message: 'spec.mqtt.streamReplicas must not be more than spec.replicas:
             no client of MQTT could connect'
           rule: '!has(self.spec) || !has(self.spec.mqtt) || !self.spec.mqtt.enabled
             || !has(self.spec.mqtt.streamReplicas) || self.spec.mqtt.streamReplicas
             <= (has(self.spec.replicas) ? self.spec.replicas : 1)'
-        - message: 'spec.service.websocketNodePort needs spec.websocket.enabled: true'
+        - fieldPath: .spec.service.websocketNodePort
+          message: 'spec.service.websocketNodePort needs spec.websocket.enabled: true'
           rule: '!has(self.spec) || !has(self.spec.service) || !has(self.spec.service.websocketNodePort)
             || (has(self.spec.websocket) && has(self.spec.websocket.enabled) && self.spec.websocket.enabled)'
-        - message: 'spec.service.mqttNodePort needs spec.mqtt.enabled: true'
+        - fieldPath: .spec.service.mqttNodePort
+          message: 'spec.service.mqttNodePort needs spec.mqtt.enabled: true'
           rule: '!has(self.spec) || !has(self.spec.service) || !has(self.spec.service.mqttNodePort)
             || (has(self.spec.mqtt) && self.spec.mqtt.enabled)'
-        - message: 'spec.service.leafNodesNodePort needs spec.leafNodes.enabled: true'
+        - fieldPath: .spec.service.leafNodesNodePort
+          message: 'spec.service.leafNodesNodePort needs spec.leafNodes.enabled: true'
           rule: '!has(self.spec) || !has(self.spec.service) || !has(self.spec.service.leafNodesNodePort)
             || (has(self.spec.leafNodes) && has(self.spec.leafNodes.enabled) && self.spec.leafNodes.enabled)'
     served: true

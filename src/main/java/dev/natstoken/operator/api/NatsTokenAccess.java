@@ -25,6 +25,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @ShortNames("ntac")
 @ValidationRule(
     value = "self.metadata.name.matches('^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$')",
+    fieldPath = ".metadata.name",
     message =
         "metadata.name must contain only lower-case letters, digits and '-', and have at most 63"
             + " characters: it becomes a label of the Secret")

@@ -26,6 +26,7 @@ import java.util.Optional;
 @ShortNames("nta")
 @ValidationRule(
     value = "self.metadata.name.matches('^[a-z]([-a-z0-9]{0,45}[a-z0-9])?$')",
+    fieldPath = ".metadata.name",
     message =
         "metadata.name must start with a letter, contain only lower-case letters, digits and '-',"
             + " and have at most 47 characters: it becomes part of Service and pod names")
@@ -33,6 +34,7 @@ import java.util.Optional;
     value =
         "!has(self.spec) || !has(self.spec.rotation) || !has(self.spec.rotation.interval) ||"
             + " !has(self.spec.token) || !has(self.spec.token.existingSecret)",
+    fieldPath = ".spec.rotation.interval",
     message =
         "spec.rotation.interval cannot go with spec.token.existingSecret: that token changes when"
             + " the owner of the Secret changes it")
@@ -46,6 +48,7 @@ import java.util.Optional;
             + " has(self.spec.monitoring) ||"
             + " (has(self.spec.rotation) &&"
             + " (has(self.spec.rotation.overlap) || has(self.spec.rotation.surge))))",
+    fieldPath = ".spec.serverRef",
     message =
         "spec.serverRef names servers that somebody else runs: only token, rotation.interval,"
             + " rotation.window, authTimeout, commonLabels, clusterDomain, requireProof, paused and"
@@ -55,12 +58,14 @@ import java.util.Optional;
         "(has(self.spec) && has(self.spec.serverRef) && has(self.spec.serverRef.name) ?"
             + " self.spec.serverRef.name : '') == (has(oldSelf.spec) && has(oldSelf.spec.serverRef)"
             + " && has(oldSelf.spec.serverRef.name) ? oldSelf.spec.serverRef.name : '')",
+    fieldPath = ".spec.serverRef",
     message =
         "spec.serverRef cannot be added, changed or removed: make another NatsTokenAuth instead")
 @ValidationRule(
     value =
         "(has(self.spec) && has(self.spec.jetstream)) =="
             + " (has(oldSelf.spec) && has(oldSelf.spec.jetstream))",
+    fieldPath = ".spec.jetstream",
     message =
         "spec.jetstream cannot be added to or taken from a resource that exists: while its servers"
             + " restart one by one, those that store could not agree. Create another NatsTokenAuth"
@@ -70,6 +75,7 @@ import java.util.Optional;
         "!has(self.spec) || !has(self.spec.jetstream) || !has(oldSelf.spec) ||"
             + " !has(oldSelf.spec.jetstream) ||"
             + " has(self.spec.jetstream.fileStore) == has(oldSelf.spec.jetstream.fileStore)",
+    fieldPath = ".spec.jetstream.fileStore",
     message =
         "spec.jetstream.fileStore cannot be added to or taken from a resource that exists: a"
             + " StatefulSet keeps its kind of volumes. Create another NatsTokenAuth and move the"
@@ -80,6 +86,7 @@ import java.util.Optional;
             + " !has(oldSelf.spec.jetstream) ||"
             + " (has(self.spec.replicas) ? self.spec.replicas : 1) >="
             + " (has(oldSelf.spec.replicas) ? oldSelf.spec.replicas : 1)",
+    fieldPath = ".spec.replicas",
     message =
         "spec.replicas cannot be lowered with spec.jetstream: streams would lose the replicas on the"
             + " servers that go")
@@ -89,6 +96,7 @@ import java.util.Optional;
             + " !has(oldSelf.spec.jetstream) ||"
             + " (has(oldSelf.spec.replicas) && oldSelf.spec.replicas > 1) ||"
             + " !has(self.spec.replicas) || self.spec.replicas == 1",
+    fieldPath = ".spec.replicas",
     message =
         "spec.replicas cannot go from 1 to more with spec.jetstream: nats-server deletes the streams"
             + " of a single server that joins others. Create another NatsTokenAuth, with 3"
@@ -105,6 +113,7 @@ import java.util.Optional;
             + " oldSelf.spec.jetstream.fileStore.pvc.size ||"
             + " quantity(self.spec.jetstream.fileStore.pvc.size).compareTo("
             + "quantity(oldSelf.status.claimSize)) >= 0",
+    fieldPath = ".spec.jetstream.fileStore.pvc.size",
     message =
         "spec.jetstream.fileStore.pvc.size cannot be less than the claims have by now, see"
             + " status.claimSize: a claim cannot shrink")
@@ -118,6 +127,7 @@ import java.util.Optional;
             + " string(self.spec.pod.resources.limits['memory'])].exists(s, !isQuantity(s)) ||"
             + " quantity(self.spec.jetstream.memoryStore.maxSize).compareTo("
             + "quantity(string(self.spec.pod.resources.limits['memory']))) < 0",
+    fieldPath = ".spec.jetstream.memoryStore.maxSize",
     message =
         "spec.jetstream.memoryStore.maxSize must be less than the memory limit in"
             + " spec.pod.resources: the kernel would kill a server before its streams are full")
@@ -125,6 +135,7 @@ import java.util.Optional;
     value =
         "!has(self.spec) || !has(self.spec.mqtt) || !self.spec.mqtt.enabled ||"
             + " (has(self.spec.jetstream) && has(self.spec.jetstream.fileStore))",
+    fieldPath = ".spec.mqtt",
     message =
         "spec.mqtt needs spec.jetstream.fileStore: sessions, retained messages and those of QoS 1 and"
             + " 2 are kept in streams on disk. A resource that exists cannot get it: create another"
@@ -134,6 +145,7 @@ import java.util.Optional;
         "!has(self.spec) || !has(self.spec.mqtt) || !self.spec.mqtt.enabled ||"
             + " !has(self.spec.mqtt.streamReplicas) || self.spec.mqtt.streamReplicas <="
             + " (has(self.spec.replicas) ? self.spec.replicas : 1)",
+    fieldPath = ".spec.mqtt.streamReplicas",
     message =
         "spec.mqtt.streamReplicas must not be more than spec.replicas: no client of MQTT could"
             + " connect")
@@ -142,17 +154,20 @@ import java.util.Optional;
         "!has(self.spec) || !has(self.spec.service) || !has(self.spec.service.websocketNodePort) ||"
             + " (has(self.spec.websocket) && has(self.spec.websocket.enabled) &&"
             + " self.spec.websocket.enabled)",
+    fieldPath = ".spec.service.websocketNodePort",
     message = "spec.service.websocketNodePort needs spec.websocket.enabled: true")
 @ValidationRule(
     value =
         "!has(self.spec) || !has(self.spec.service) || !has(self.spec.service.mqttNodePort) ||"
             + " (has(self.spec.mqtt) && self.spec.mqtt.enabled)",
+    fieldPath = ".spec.service.mqttNodePort",
     message = "spec.service.mqttNodePort needs spec.mqtt.enabled: true")
 @ValidationRule(
     value =
         "!has(self.spec) || !has(self.spec.service) || !has(self.spec.service.leafNodesNodePort) ||"
             + " (has(self.spec.leafNodes) && has(self.spec.leafNodes.enabled) &&"
             + " self.spec.leafNodes.enabled)",
+    fieldPath = ".spec.service.leafNodesNodePort",
     message = "spec.service.leafNodesNodePort needs spec.leafNodes.enabled: true")
 @AdditionalPrinterColumn(
     name = "Servers",

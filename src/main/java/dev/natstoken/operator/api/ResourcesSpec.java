@@ -7,14 +7,22 @@ import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.Map;
 
-/** Compute resources of a container. */
+/**
+ * Compute resources of a container.
+ *
+ * <p>Before 1.34, Kubernetes ignores the maxLength of an int-or-string when it estimates CEL cost,
+ * and rejects a rule that parses {@code self.requests[k]} in a loop. The rule therefore binds both
+ * values to {@code p}. The keys of {@code p} must match the field names: the estimator then uses
+ * the size limit of those fields (32), which also covers the longest quantity (24 characters).
+ */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @JsonIgnoreProperties(ignoreUnknown = true)
 @ValidationRule(
     value =
         "!has(self.requests) || !has(self.limits) || self.requests.all(k, !(k in self.limits) ||"
-            + " !isQuantity(string(self.requests[k])) || !isQuantity(string(self.limits[k])) ||"
-            + " quantity(string(self.requests[k])).compareTo(quantity(string(self.limits[k]))) <= 0)",
+            + " [{'requests': self.requests[k], 'limits': self.limits[k]}].all(p,"
+            + " !isQuantity(string(p.requests)) || !isQuantity(string(p.limits)) ||"
+            + " quantity(string(p.requests)).compareTo(quantity(string(p.limits))) <= 0))",
     message = "a request must not be higher than the limit of the same name")
 public record ResourcesSpec(
     @JsonPropertyDescription("What a node must have free, such as {cpu: 500m, memory: 256Mi}.")

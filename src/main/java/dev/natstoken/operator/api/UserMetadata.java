@@ -24,7 +24,10 @@ final class UserMetadata {
   /** Characters of all annotations of one object together; Kubernetes itself takes 256 KiB. */
   static final int MOST_TEXT = 16384;
 
-  static final String TEXT_RULE = "self.map(k, size(k) + size(self[k])).sum() <= " + MOST_TEXT;
+  /** Kubernetes 1.29 estimates an unbounded cost for sum() directly on the result of map(). */
+  static final String TEXT_RULE =
+      "[self.map(k, size(k) + size(self[k]))].all(sizes, sizes.sum() <= " + MOST_TEXT + ")";
+
   static final String TEXT_MESSAGE = "all annotations together may have up to 16384 characters";
 
   private UserMetadata() {}

@@ -24,7 +24,8 @@ class ExplainTest {
     assertThat(schema.getDescription()).isNotBlank();
     List<String> without = new ArrayList<>();
     walk("", schema, without);
-    assertThat(without).isEmpty();
+    // Kubernetes describes metadata itself, and rejects a CRD that does.
+    assertThat(without).containsExactly("metadata", "metadata.name");
   }
 
   private static void walk(String path, JSONSchemaProps schema, List<String> without) {

@@ -8,12 +8,15 @@ import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceColumnDefi
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinitionVersion;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
+import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaPropsBuilder;
 import io.fabric8.kubernetes.client.CustomResource;
 import java.io.ByteArrayOutputStream;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -34,6 +37,8 @@ public final class GeneratedCrd {
           NatsTokenAccess.class,
           "The wish of a namespace for the token of a NatsTokenAuth, mostly of another one: a Secret"
               + " with the same content, for as long as the owner allows it.");
+
+  private static final Pattern BOUND = Pattern.compile("(?m)^( +(?:minimum|maximum): )(\\S+)$");
 
   private GeneratedCrd() {}
 
@@ -59,7 +64,22 @@ public final class GeneratedCrd {
         .withOutput(output)
         .generate();
     String text = output.bytes.toString(StandardCharsets.UTF_8);
-    return HEADER + text.substring(text.indexOf("apiVersion"));
+    return HEADER + withPlainBounds(text.substring(text.indexOf("apiVersion")));
+  }
+
+  /** The generator writes bounds as doubles, and YAML 1.1 parsers read 1.0E7 as a string. */
+  private static String withPlainBounds(String yaml) {
+    return BOUND
+        .matcher(yaml)
+        .replaceAll(m -> m.group(1) + new BigDecimal(m.group(2)).toBigIntegerExact());
+  }
+
+  /** The fieldPath of a validation rule can only refer to a field that the schema declares. */
+  private static JSONSchemaProps metadataWithName() {
+    return new JSONSchemaPropsBuilder()
+        .withType("object")
+        .addToProperties("name", new JSONSchemaPropsBuilder().withType("string").build())
+        .build();
   }
 
   private static HasMetadata complete(CustomResourceDefinition crd, Class<?> kind) {
@@ -89,6 +109,7 @@ public final class GeneratedCrd {
             .setDescription("What became of the wish. Names no token and no hash.");
       }
       BorrowedDescriptions.complete(schema);
+      schema.getProperties().put("metadata", metadataWithName());
     }
     return crd;
   }

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** An API server takes every resource of ours that the documentation shows, as it stands there. */
 @Tag("api")
+@Tag("versions")
 class DocumentationIT {
 
   private static final String NAMESPACE = "documentation";

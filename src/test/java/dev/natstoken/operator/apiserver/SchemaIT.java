@@ -25,10 +25,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every mistake that the schema can see is refused by the API server in words for its author. */
 @Tag("api")
+@Tag("versions")
 class SchemaIT {
 
   private static final String NAMESPACE = "schema";
@@ -92,6 +94,16 @@ class SchemaIT {
             .forceConflicts()
             .serverSideApply();
     assertThat(stored.<Object>get("spec")).isEqualTo(sent.get("spec"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "rotation-interval-with-existing-secret, spec.rotation.interval",
+    "name-too-long, metadata.name"
+  })
+  void anErrorFromARootRuleStartsWithTheField(String file, String field) {
+    assertThatThrownBy(() -> resource(FILES.resolve("invalid/" + file + ".yaml")).create())
+        .hasMessageContaining("is invalid: " + field + ": Invalid value");
   }
 
   /** CEL cannot ask whether there is a time zone: the rule fails, and what it says is joined on. */

@@ -1,0 +1,11 @@
+# expect: and no other pair of opening braces
+apiVersion: natstoken.dev/v1alpha1
+kind: NatsTokenAccess
+metadata:
+  name: orders
+spec:
+  authRef:
+    namespace: messaging
+    name: orders
+  template:
+    a: "{{password}}"
