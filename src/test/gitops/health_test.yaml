@@ -28,27 +28,27 @@ tests:
   - inputPath: joining.yaml
     healthStatus:
       status: Progressing
-      message: 'Pod orders-nats-1: routes to 1 of 2 other servers yet. If this lasts, look at its log, at DNS and at network policies for port 6222'
+      message: 'Pod orders-nats-1: has routes to 1 of 2 other servers. If this persists, check its log, DNS and the NetworkPolicies for port 6222'
   - inputPath: mismatched.yaml
     healthStatus:
       status: Progressing
-      message: "3 of 3 servers ready on the newest configuration; one answers otherwise than it should: see Verified"
+      message: '3 of 3 servers are ready with the latest configuration; a server failed verification: see the Verified condition'
   - inputPath: open.yaml
     healthStatus:
       status: Degraded
-      message: 'Pod a: lets in a client without a token. Delete the pod, so that it comes back on the rendered configuration, and find out who changed what it ran'
+      message: 'Pod a: accepts clients without a token. Delete the pod to restore the generated configuration, then investigate what changed it'
   - inputPath: paused-from-the-start.yaml
     healthStatus:
       status: Suspended
-      message: 'spec.paused is true: nothing is changed or repaired'
+      message: 'spec.paused is true: reconciliation is suspended'
   - inputPath: paused.yaml
     healthStatus:
       status: Suspended
-      message: 'spec.paused is true: nothing is changed or repaired'
+      message: 'spec.paused is true: reconciliation is suspended'
   - inputPath: proving.yaml
     healthStatus:
       status: Progressing
-      message: 3 of 3 servers ready on the newest configuration
+      message: '3 of 3 servers are ready with the latest configuration'
   - inputPath: retrying-from-the-start.yaml
     healthStatus:
       status: Progressing
@@ -60,19 +60,19 @@ tests:
   - inputPath: rotating-finish.yaml
     healthStatus:
       status: Progressing
-      message: 'Token generation 2 follows 1: the last servers go over to it'
+      message: 'Rotating the token from generation 1 to 2: the remaining servers are switching to the new token'
   - inputPath: rotating-overlap.yaml
     healthStatus:
       status: Healthy
-      message: 'Token generation 2 follows 1: both work until 2026-01-02T04:04:05Z, or until no client uses the former one'
+      message: 'Rotating the token from generation 1 to 2: both tokens work until 2026-01-02T04:04:05Z, or until no client uses the previous token'
   - inputPath: rotating-prepare.yaml
     healthStatus:
       status: Progressing
-      message: 'Token generation 2 follows 1: it is chosen, no server has it yet'
+      message: 'Rotating the token from generation 1 to 2: no server has the new token yet'
   - inputPath: rotating-split.yaml
     healthStatus:
       status: Progressing
-      message: 'Token generation 2 follows 1: the upper servers go over to it; half of all or more keep the former one'
+      message: 'Rotating the token from generation 1 to 2: some servers are switching to the new token while at least half keep the previous token'
   - inputPath: unreachable.yaml
     healthStatus:
       status: Healthy
@@ -80,4 +80,4 @@ tests:
   - inputPath: working.yaml
     healthStatus:
       status: Progressing
-      message: 1 of 3 servers ready on the newest configuration
+      message: '1 of 3 servers are ready with the latest configuration'

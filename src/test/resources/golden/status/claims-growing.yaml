@@ -25,7 +25,8 @@ status:
     status: "True"
     type: "Reconciling"
   - lastTransitionTime: "2026-01-02T03:04:05Z"
-    message: "Every server lets in the token, refuses others, and runs this configuration"
+    message: "All servers accept the token, reject invalid tokens and run the expected\
+      \ configuration"
     observedGeneration: 1
     reason: "Proved"
     status: "True"

@@ -28,7 +28,7 @@ status:
     status: "True"
     type: "Stalled"
   - lastTransitionTime: "2026-01-02T04:04:05Z"
-    message: "Not every server is proved yet"
+    message: "Some servers are not yet verified"
     observedGeneration: 2
     reason: "Pending"
     status: "Unknown"

@@ -12,22 +12,22 @@ status:
     name: "orders-nats-token"
   conditions:
   - lastTransitionTime: "2026-01-02T04:04:05Z"
-    message: "Pod orders-nats-1: routes to 1 of 2 other servers yet. If this lasts,\
-      \ look at its log, at DNS and at network policies for port 6222"
+    message: "Pod orders-nats-1: has routes to 1 of 2 other servers. If this persists,\
+      \ check its log, DNS and the NetworkPolicies for port 6222"
     observedGeneration: 1
     reason: "Joining"
     status: "False"
     type: "Ready"
   - lastTransitionTime: "2026-01-02T04:04:05Z"
-    message: "Pod orders-nats-1: routes to 1 of 2 other servers yet. If this lasts,\
-      \ look at its log, at DNS and at network policies for port 6222"
+    message: "Pod orders-nats-1: has routes to 1 of 2 other servers. If this persists,\
+      \ check its log, DNS and the NetworkPolicies for port 6222"
     observedGeneration: 1
     reason: "Joining"
     status: "True"
     type: "Reconciling"
   - lastTransitionTime: "2026-01-02T04:04:05Z"
-    message: "Pod orders-nats-1: routes to 1 of 2 other servers yet. If this lasts,\
-      \ look at its log, at DNS and at network policies for port 6222"
+    message: "Pod orders-nats-1: has routes to 1 of 2 other servers. If this persists,\
+      \ check its log, DNS and the NetworkPolicies for port 6222"
     observedGeneration: 1
     reason: "Joining"
     status: "Unknown"

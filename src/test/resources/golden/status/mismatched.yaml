@@ -12,23 +12,22 @@ status:
     name: "orders-nats-token"
   conditions:
   - lastTransitionTime: "2026-01-02T04:04:05Z"
-    message: "3 of 3 servers ready on the newest configuration; one answers otherwise\
-      \ than it should: see Verified"
+    message: "3 of 3 servers are ready with the latest configuration; a server failed\
+      \ verification: see the Verified condition"
     observedGeneration: 1
     reason: "Proving"
     status: "False"
     type: "Ready"
   - lastTransitionTime: "2026-01-02T04:04:05Z"
-    message: "3 of 3 servers ready on the newest configuration; one answers otherwise\
-      \ than it should: see Verified"
+    message: "3 of 3 servers are ready with the latest configuration; a server failed\
+      \ verification: see the Verified condition"
     observedGeneration: 1
     reason: "Proving"
     status: "True"
     type: "Reconciling"
   - lastTransitionTime: "2026-01-02T04:04:05Z"
-    message: "Pod a: refuses the token. If that lasts, delete the pod, so that it\
-      \ comes back on the rendered configuration, and find out who changed what it\
-      \ ran"
+    message: "Pod a: refuses the token. If this persists, delete the pod to restore\
+      \ the generated configuration, then investigate what changed it"
     observedGeneration: 1
     reason: "ProofFailed"
     status: "False"

@@ -12,25 +12,22 @@ status:
     name: "orders-nats-token"
   conditions:
   - lastTransitionTime: "2026-01-02T04:04:05Z"
-    message: "Pod a: lets in a client without a token. Delete the pod, so that it\
-      \ comes back on the rendered configuration, and find out who changed what it\
-      \ ran"
+    message: "Pod a: accepts clients without a token. Delete the pod to restore the\
+      \ generated configuration, then investigate what changed it"
     observedGeneration: 1
     reason: "AuthenticationDisabled"
     status: "False"
     type: "Ready"
   - lastTransitionTime: "2026-01-02T04:04:05Z"
-    message: "Pod a: lets in a client without a token. Delete the pod, so that it\
-      \ comes back on the rendered configuration, and find out who changed what it\
-      \ ran"
+    message: "Pod a: accepts clients without a token. Delete the pod to restore the\
+      \ generated configuration, then investigate what changed it"
     observedGeneration: 1
     reason: "AuthenticationDisabled"
     status: "True"
     type: "Stalled"
   - lastTransitionTime: "2026-01-02T04:04:05Z"
-    message: "Pod a: lets in a client without a token. Delete the pod, so that it\
-      \ comes back on the rendered configuration, and find out who changed what it\
-      \ ran"
+    message: "Pod a: accepts clients without a token. Delete the pod to restore the\
+      \ generated configuration, then investigate what changed it"
     observedGeneration: 1
     reason: "AuthenticationDisabled"
     status: "False"

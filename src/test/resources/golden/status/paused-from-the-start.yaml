@@ -10,13 +10,13 @@ metadata:
 status:
   conditions:
   - lastTransitionTime: "2026-01-02T03:04:05Z"
-    message: "spec.paused is true: nothing is changed or repaired"
+    message: "spec.paused is true: reconciliation is suspended"
     observedGeneration: 1
     reason: "Paused"
     status: "True"
     type: "Paused"
   - lastTransitionTime: "2026-01-02T03:04:05Z"
-    message: "Nothing was created: spec.paused"
+    message: "No objects were created because spec.paused is true"
     observedGeneration: 1
     reason: "Paused"
     status: "Unknown"

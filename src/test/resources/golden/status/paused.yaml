@@ -12,7 +12,7 @@ status:
     name: "orders-nats-token"
   conditions:
   - lastTransitionTime: "2026-01-02T04:04:05Z"
-    message: "spec.paused is true: nothing is changed or repaired"
+    message: "spec.paused is true: reconciliation is suspended"
     observedGeneration: 1
     reason: "Paused"
     status: "True"
@@ -24,7 +24,8 @@ status:
     status: "True"
     type: "Ready"
   - lastTransitionTime: "2026-01-02T03:04:05Z"
-    message: "Every server lets in the token, refuses others, and runs this configuration"
+    message: "All servers accept the token, reject invalid tokens and run the expected\
+      \ configuration"
     observedGeneration: 1
     reason: "Proved"
     status: "True"

@@ -12,14 +12,15 @@ status:
     name: "orders-nats-token"
   conditions:
   - lastTransitionTime: "2026-01-02T03:04:05Z"
-    message: "Token generation 2 follows 1: both work until 2026-01-02T04:04:05Z,\
-      \ or until no client uses the former one"
+    message: "Rotating the token from generation 1 to 2: both tokens work until 2026-01-02T04:04:05Z,\
+      \ or until no client uses the previous token"
     observedGeneration: 1
     reason: "Overlap"
     status: "True"
     type: "Ready"
   - lastTransitionTime: "2026-01-02T03:04:05Z"
-    message: "Every server lets in the token, refuses others, and runs this configuration"
+    message: "All servers accept the token, reject invalid tokens and run the expected\
+      \ configuration"
     observedGeneration: 1
     reason: "Proved"
     status: "True"

@@ -12,19 +12,21 @@ status:
     name: "orders-nats-token"
   conditions:
   - lastTransitionTime: "2026-01-02T03:04:05Z"
-    message: "Token generation 2 follows 1: it is chosen, no server has it yet"
+    message: "Rotating the token from generation 1 to 2: no server has the new token\
+      \ yet"
     observedGeneration: 1
     reason: "Prepare"
     status: "True"
     type: "Ready"
   - lastTransitionTime: "2026-01-02T04:04:05Z"
-    message: "Token generation 2 follows 1: it is chosen, no server has it yet"
+    message: "Rotating the token from generation 1 to 2: no server has the new token\
+      \ yet"
     observedGeneration: 1
     reason: "Prepare"
     status: "True"
     type: "Reconciling"
   - lastTransitionTime: "2026-01-02T04:04:05Z"
-    message: "Not every server is proved yet"
+    message: "Some servers are not yet verified"
     observedGeneration: 1
     reason: "Pending"
     status: "Unknown"

@@ -12,21 +12,21 @@ status:
     name: "orders-nats-token"
   conditions:
   - lastTransitionTime: "2026-01-02T03:04:05Z"
-    message: "Token generation 2 follows 1: the upper servers go over to it; half\
-      \ of all or more keep the former one"
+    message: "Rotating the token from generation 1 to 2: some servers are switching\
+      \ to the new token while at least half keep the previous token"
     observedGeneration: 1
     reason: "Split"
     status: "True"
     type: "Ready"
   - lastTransitionTime: "2026-01-02T04:04:05Z"
-    message: "Token generation 2 follows 1: the upper servers go over to it; half\
-      \ of all or more keep the former one"
+    message: "Rotating the token from generation 1 to 2: some servers are switching\
+      \ to the new token while at least half keep the previous token"
     observedGeneration: 1
     reason: "Split"
     status: "True"
     type: "Reconciling"
   - lastTransitionTime: "2026-01-02T04:04:05Z"
-    message: "Not every server is proved yet"
+    message: "Some servers are not yet verified"
     observedGeneration: 1
     reason: "Pending"
     status: "Unknown"

@@ -12,19 +12,19 @@ status:
     name: "orders-nats-token"
   conditions:
   - lastTransitionTime: "2026-01-02T04:04:05Z"
-    message: "1 of 3 servers ready on the newest configuration"
+    message: "1 of 3 servers are ready with the latest configuration"
     observedGeneration: 1
     reason: "RollingOut"
     status: "False"
     type: "Ready"
   - lastTransitionTime: "2026-01-02T04:04:05Z"
-    message: "1 of 3 servers ready on the newest configuration"
+    message: "1 of 3 servers are ready with the latest configuration"
     observedGeneration: 1
     reason: "RollingOut"
     status: "True"
     type: "Reconciling"
   - lastTransitionTime: "2026-01-02T04:04:05Z"
-    message: "Not every server is proved yet"
+    message: "Some servers are not yet verified"
     observedGeneration: 1
     reason: "Pending"
     status: "Unknown"

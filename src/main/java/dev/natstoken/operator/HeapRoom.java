@@ -81,11 +81,12 @@ public final class HeapRoom {
     if (said.getAndSet(full) != full) {
       if (full) {
         log.warn(
-            "{} % of the heap stay in use: resources without servers wait until there is more room."
-                + " Raise the memory limit of the operator (resources.limits.memory of the chart)",
+            "Heap usage is {}% after garbage collection; provisioning of new resources"
+                + " is suspended. Increase the operator's memory limit (Helm value"
+                + " resources.limits.memory)",
             Math.round(now * PERCENT));
       } else {
-        log.info("There is room on the heap again: resources without servers wait no more");
+        log.info("Heap usage has dropped; provisioning of new resources has resumed");
       }
     }
     return full;

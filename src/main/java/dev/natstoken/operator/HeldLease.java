@@ -26,7 +26,7 @@ final class HeldLease {
           .withName(config.leaseName())
           .edit(lease -> released(lease, identity));
     } catch (KubernetesClientException e) {
-      log.warn("The lease was not given up and will run out: {}", e.getMessage());
+      log.warn("Failed to release the leader Lease, which will expire instead: {}", e.getMessage());
     }
   }
 

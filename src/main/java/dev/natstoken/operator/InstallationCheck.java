@@ -73,9 +73,12 @@ public final class InstallationCheck {
     try {
       return client.raw(served) != null
           ? Optional.empty()
-          : Optional.of("The API server does not serve NatsTokenAuth: " + served + " is missing.");
+          : Optional.of(
+              "The API server does not serve NatsTokenAuth: "
+                  + served
+                  + " is missing. Install the CRDs.");
     } catch (KubernetesClientException e) {
-      return Optional.of("The API server does not answer: " + e.getMessage());
+      return Optional.of("Cannot reach the API server: " + e.getMessage());
     }
   }
 
@@ -85,9 +88,19 @@ public final class InstallationCheck {
       int status = http.send(request, BodyHandlers.discarding()).statusCode();
       return status == OK
           ? Optional.empty()
-          : Optional.of("The operator is not ready: " + readiness + " answers " + status + ".");
+          : Optional.of(
+              "The operator is not ready: "
+                  + readiness
+                  + " returned HTTP "
+                  + status
+                  + ". Check the operator's log.");
     } catch (IOException e) {
-      return Optional.of("The operator does not answer at " + readiness + ": " + e + ".");
+      return Optional.of(
+          "Cannot reach the operator at "
+              + readiness
+              + ": "
+              + e
+              + ". Check its pod and NetworkPolicies.");
     }
   }
 }

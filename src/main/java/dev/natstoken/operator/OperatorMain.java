@@ -113,7 +113,9 @@ public final class OperatorMain {
   /** Another operator may lead from now on: not one more write, not even an orderly end. */
   private static void leaseLost(boolean stopping) {
     if (!stopping) {
-      log.error("Lost the lease; ending at once, so that two operators never write side by side");
+      log.error(
+          "Lost the leader Lease; exiting immediately because another replica may now"
+              + " be the leader");
       Runtime.getRuntime().halt(1);
     }
   }
@@ -121,7 +123,7 @@ public final class OperatorMain {
   /** What is in the caches was never, and watches would be silent until the versions are there. */
   private static void restored(boolean stopping) {
     if (!stopping) {
-      log.error("The API server went back to an earlier state; ending at once, to begin with that");
+      log.error("The API server was restored to an earlier state; exiting to rebuild the caches");
       Runtime.getRuntime().halt(1);
     }
   }

@@ -82,7 +82,7 @@ class InstallationCheckTest {
   void anOperatorThatDoesNotBecomeReadyFailsIt() throws InterruptedException {
     notReadyAnswers.set(Integer.MAX_VALUE);
     assertThat(passes(Duration.ZERO)).isFalse();
-    assertThat(said()).contains("The operator is not ready", "/readyz answers 503");
+    assertThat(said()).contains("The operator is not ready", "/readyz returned HTTP 503");
   }
 
   @Test

@@ -69,8 +69,8 @@ public final class AccessRules {
             Reason.NamespaceNotWatched,
             "The operator does not watch namespace \""
                 + access.specOrEmpty().authRef().namespace()
-                + "\"; see the chart's watchNamespaces, or name a NatsTokenAuth of a namespace that it"
-                + " watches");
+                + "\". Add it to the Helm value watchNamespaces, or reference a NatsTokenAuth"
+                + " in a watched namespace");
   }
 
   private Optional<Problem> notAllowed() {
@@ -82,13 +82,14 @@ public final class AccessRules {
         : Optional.of(
             new Problem(
                 Reason.AccessNotAllowed,
-                "There is no NatsTokenAuth \""
+                "NatsTokenAuth \""
                     + access.specOrEmpty().authRef().name()
                     + "\" in namespace \""
                     + access.specOrEmpty().authRef().namespace()
-                    + "\" that allows namespace \""
+                    + "\" does not exist or does not allow namespace \""
                     + namespace
-                    + "\"; let its owner add the namespace to spec.allowedNamespaces",
+                    + "\". Check spec.authRef, or ask the owner to add the namespace to"
+                    + " spec.allowedNamespaces",
                 isNew()));
   }
 
@@ -104,10 +105,10 @@ public final class AccessRules {
                 Reason.TokenFromAccess,
                 "NatsTokenAuth \""
                     + access.specOrEmpty().authRef().name()
-                    + "\" has its token from NatsTokenAccess \""
+                    + "\" gets its token from NatsTokenAccess \""
                     + other
-                    + "\", and a token that came so goes no further; name the NatsTokenAuth that"
-                    + " the token comes from"));
+                    + "\", and a copied token cannot be shared again. Set spec.authRef to the"
+                    + " NatsTokenAuth that owns the token"));
   }
 
   private Optional<String> bringer() {
@@ -132,8 +133,8 @@ public final class AccessRules {
               ? new Said.Waiting(
                   "Secret "
                       + access.secretName()
-                      + " still belongs to a deleted NatsTokenAccess of this name; waiting for the"
-                      + " garbage collector")
+                      + " still belongs to a deleted NatsTokenAccess with the same name; waiting for"
+                      + " the garbage collector")
               : new Said.Refused(nameConflict(other));
         });
   }
@@ -143,11 +144,11 @@ public final class AccessRules {
         Reason.NameConflict,
         "Secret "
             + access.secretName()
-            + " exists and "
+            + " already exists and "
             + other
                 .map(name -> "belongs to NatsTokenAccess \"" + name + "\"")
                 .orElse("does not belong to this NatsTokenAccess")
-            + "; it is left alone. Name another one in spec.secretName"
+            + ". Set spec.secretName to a different name"
             + (other.isPresent() ? "" : ", or delete that Secret"));
   }
 
@@ -156,15 +157,16 @@ public final class AccessRules {
         ? Optional.empty()
         : Optional.of(
             new Said.Waiting(
-                "NatsTokenAuth "
+                "Waiting for NatsTokenAuth "
                     + access.specOrEmpty().authRef().text()
-                    + " has published no token that can be used; waiting for one"));
+                    + " to publish a valid token"));
   }
 
   private Said copy() {
     Secret source = source().orElseThrow();
     return switch (AccessSecret.filledIn(access, source)) {
-      case SecretTemplate.Result.Refused(String why) -> tooLarge("its template is refused: " + why);
+      case SecretTemplate.Result.Refused(String why) ->
+          tooLarge("spec.template is invalid: " + why);
       case SecretTemplate.Result.FilledIn(Map<String, String> further) ->
           ifItFits(AccessSecret.desired(access, source, further));
     };
@@ -175,11 +177,11 @@ public final class AccessRules {
     return bytes <= AccessSecret.MOST_BYTES
         ? new Said.Held(desired)
         : tooLarge(
-            "it would have "
+            "its size of "
                 + bytes
-                + " bytes, and "
+                + " bytes would exceed the Kubernetes limit of "
                 + AccessSecret.MOST_BYTES
-                + " is the most that Kubernetes takes; make spec.template or the ca.crt shorter");
+                + " bytes. Shorten spec.template or ca.crt");
   }
 
   private Said tooLarge(String why) {
@@ -189,7 +191,9 @@ public final class AccessRules {
                 Reason.SecretTooLarge,
                 "Secret "
                     + access.secretName()
-                    + (ourTarget().isPresent() ? " is left as it is, for " : " is not made, for ")
+                    + (ourTarget().isPresent()
+                        ? " was not updated because "
+                        : " was not created because ")
                     + why)));
   }
 

@@ -85,9 +85,9 @@ public record AccessVersion(
         Reason.NameConflict,
         "ConfigMap "
             + access.versionMapName()
-            + " exists and does not belong to this NatsTokenAccess; it is left alone, and tells"
-            + " nobody of a new token. The Secret follows all the same. Name another one in"
-            + " spec.secretName, or delete that ConfigMap");
+            + " already exists and does not belong to this NatsTokenAccess, so it does not"
+            + " signal token changes. The Secret is still updated. Set spec.secretName to"
+            + " a different name, or delete that ConfigMap");
   }
 
   /**

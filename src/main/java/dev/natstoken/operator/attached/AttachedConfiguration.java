@@ -36,7 +36,7 @@ public record AttachedConfiguration(
     String authorizationMap) {
 
   private static final String UNCHECKED =
-      ", so nobody checked whether something else in it decides who gets in";
+      ", so the operator could not check for conflicting authentication settings";
 
   /**
    * The configuration of one set.
@@ -82,8 +82,9 @@ public record AttachedConfiguration(
       return refusal(
           "its pods do not mount ConfigMap "
               + authorizationMap
-              + ". Mount it, and have nats.conf include its file "
-              + AuthorizationMap.FILE);
+              + ". Mount the ConfigMap and include its file "
+              + AuthorizationMap.FILE
+              + " in nats.conf");
     }
     Optional<Problem> option =
         server
@@ -120,7 +121,7 @@ public record AttachedConfiguration(
                     .map(ConfPath::toString)
                     .collect(Collectors.joining(", "))
                 + (missing.size() > 3 ? " and others" : "")
-                + ", not in a ConfigMap that "
+                + " from outside the ConfigMaps that "
                 + container()
                 + " mounts"
                 + UNCHECKED);
@@ -128,14 +129,15 @@ public record AttachedConfiguration(
 
   private String whyUnread() {
     if (server.isEmpty()) {
-      return "none of its containers is plainly a nats-server: name the port for clients nats";
+      return "the nats-server container cannot be identified: set the name of its client"
+          + " port to nats";
     }
     Optional<ConfPath> path = server.get().configFile();
     if (path.isEmpty()) {
-      return "the command line of " + container() + " shows no file behind -c or --config";
+      return "the command line of " + container() + " has no -c or --config file";
     }
     return main.map(file ->
-            file.where() + " is not as nats-server would take it, or larger than is read here")
+            file.where() + " is not a valid nats-server configuration, or is too large to parse")
         .orElse(path.get() + " is not in a ConfigMap that " + container() + " mounts");
   }
 
@@ -149,9 +151,9 @@ public record AttachedConfiguration(
         main.where()
             + " does not include "
             + path
-            + " outside of its blocks. Add \"include "
+            + " at the top level. Add \"include "
             + path
-            + "\"; in values of the official chart: config.merge.zzz$include");
+            + "\" (with the official chart, use the value config.merge.zzz$include)");
   }
 
   private Optional<Problem> decidedBy(Rival rival) {
@@ -167,14 +169,14 @@ public record AttachedConfiguration(
   private Optional<Problem> decidedBy(String where, String key) {
     return refusal(
         where
-            + " itself decides who gets in, by "
+            + " already configures authentication with "
             + key
-            + ". A token beside it would count for nothing, or not everywhere. Take it out");
+            + ", which would override or bypass the token. Remove that setting");
   }
 
   private Optional<Problem> refusal(String why) {
     return Optional.of(
         new Problem(
-            Reason.ServerConfiguration, "StatefulSet " + set + " is not restarted: " + why));
+            Reason.ServerConfiguration, "StatefulSet " + set + " was not restarted: " + why));
   }
 }

@@ -28,12 +28,12 @@ public record AttachedRoll(
     Optional<Problem> wrong) {
 
   private static final String HINT =
-      ". Something else in its configuration decides who gets in: look for another authorization"
-          + " block, users or accounts";
+      ". Another setting overrides token authentication. Check the server"
+          + " configuration for another authorization block, users or accounts";
 
   private static final String AUTHORITY =
-      ", so the operator did not show it the token. Name the Secret with the ca.crt of these servers"
-          + " in spec.serverRef.caSecretName";
+      ", so the operator did not send the token. Set spec.serverRef.caSecretName"
+          + " to a Secret that contains the servers' ca.crt";
 
   public static AttachedRoll of(
       AttachedServers servers, SeenServers seen, String digest, Optional<Problem> wrong) {
@@ -72,7 +72,7 @@ public record AttachedRoll(
   public Optional<Problem> problem(boolean due, Instant now) {
     return wrong
         .or(() -> FailingPods.inAttached(seen.pods(), now))
-        .or(() -> UnschedulablePods.in(seen.pods(), now, "what they ask for in the StatefulSet"))
+        .or(() -> UnschedulablePods.in(seen.pods(), now, "the pod template of the StatefulSet"))
         .or(() -> hindrance.flatMap(h -> held(h, due)));
   }
 

@@ -25,14 +25,14 @@ public record RollHindrance(String set, boolean deletion, String strategy, Strin
               name,
               true,
               "the update strategy OnDelete",
-              "delete its pods one by one, so that they come back with the newest token"));
+              "delete its pods one at a time so that they restart with the current token"));
     } else if (Rollout.partition(set) > 0) {
       return Optional.of(
           new RollHindrance(
               name,
               false,
               "an update strategy with a partition",
-              "lower it to 0, so that the other pods get the newest token too"));
+              "set the partition to 0 so that the remaining pods get the current token"));
     }
     return Optional.empty();
   }
@@ -45,13 +45,13 @@ public record RollHindrance(String set, boolean deletion, String strategy, Strin
   /** Another token is due. */
   Problem withholdsToken() {
     return problem(
-        ", so no other token is published, although one is due: servers that do not restart would"
-            + " refuse it. Let it roll by itself (RollingUpdate, partition 0)");
+        ", which blocks a pending rotation because servers that do not restart would"
+            + " reject the new token. Set the strategy to RollingUpdate with partition 0");
   }
 
   /** What to know of it in good times. */
   public String note() {
-    return "the token does not change while StatefulSet " + set + " has " + strategy;
+    return "token rotation is blocked while StatefulSet " + set + " has " + strategy;
   }
 
   private Problem problem(String what) {

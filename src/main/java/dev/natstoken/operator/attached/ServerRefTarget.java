@@ -35,8 +35,8 @@ public record ServerRefTarget(StatefulSet set) {
         Reason.ServersMissing,
         "StatefulSet "
             + name
-            + " in spec.serverRef does not exist in this namespace. Create it, or make a"
-            + " NatsTokenAuth that names another",
+            + " in spec.serverRef does not exist in this namespace. Create it, or create a"
+            + " NatsTokenAuth that references a different StatefulSet",
         true);
   }
 
@@ -55,37 +55,35 @@ public record ServerRefTarget(StatefulSet set) {
         .ifPresent(other ->
             refuse(
                 Reason.ServerConfiguration,
-                "has its token from NatsTokenAuth "
+                "is already attached to NatsTokenAuth "
                     + other
-                    + " already. Delete one of the two resources"));
+                    + ". Delete one of the two resources"));
     String service = set.getSpec().getServiceName();
     if (service == null || service.isEmpty()) {
       refuse(
           Reason.ServerConfiguration,
-          "cannot be used: it needs a spec.serviceName, by which its pods have names of their own."
-              + " Make it anew with one, or name another");
+          "has no spec.serviceName, so its pods have no DNS names. Recreate it with a"
+              + " serviceName, or use a different StatefulSet");
     }
     if (!DNS_LABEL.matcher(service).matches()) {
       refuse(
           Reason.ServerConfiguration,
-          "cannot be used: its spec.serviceName is no name of a Service, so that its pods have no"
-              + " names of their own. Make it anew with one, or name another");
+          "has an invalid spec.serviceName, so its pods have no DNS names. Recreate it"
+              + " with a valid Service name, or use a different StatefulSet");
     }
     if (set.getSpec().getReplicas() == 0) {
       refuse(
           Reason.ServersMissing,
-          "has no replicas, so there is nobody who could let clients in. Scale it up; the token is"
-              + " kept");
+          "has no replicas, so clients cannot connect. Scale it up; the token is unchanged");
     }
   }
 
   private Optional<String> controller() {
     return Owner.nameOfController(set)
         .map(name ->
-            "belongs to NatsTokenAuth "
+            "is already managed by NatsTokenAuth "
                 + name
-                + ", by which it has a token already. Delete this resource, or name servers"
-                + " that somebody else runs")
+                + ". Delete this resource, or use a StatefulSet that the operator does not manage")
         .or(() ->
             set.getMetadata().getOwnerReferences().stream()
                 .filter(r -> Boolean.TRUE.equals(r.getController()))
@@ -98,8 +96,8 @@ public record ServerRefTarget(StatefulSet set) {
         + other.getKind()
         + " "
         + other.getName()
-        + ", whose controller would undo the annotation by which the pods are replaced. Name a"
-        + " StatefulSet without a controller";
+        + ", whose controller would revert the annotation that restarts the pods. Use"
+        + " a StatefulSet without a controller";
   }
 
   private Optional<String> older(NatsTokenAuth resource, Collection<NatsTokenAuth> all) {

@@ -111,7 +111,7 @@ public record OperatorConfig(
       if (image.matches("[^@\\s]+(@sha256:[0-9a-f]{64})?")) {
         return image;
       }
-      throw wrong(name, "a repository without a tag, with @sha256:… or without");
+      throw wrong(name, "an image repository without a tag, optionally with an @sha256 digest");
     }
 
     Optional<String> page(String name) {
@@ -119,7 +119,7 @@ public record OperatorConfig(
       if (url.matches("(https?://[^\\s#]{1,256})?")) {
         return Optional.of(url).filter(s -> !s.isEmpty());
       }
-      throw wrong(name, "the address of a page, http:// or https://, without #");
+      throw wrong(name, "an http:// or https:// URL without a fragment (#)");
     }
 
     int port(String name, int absent) {
@@ -143,7 +143,7 @@ public record OperatorConfig(
       } catch (NumberFormatException e) {
         // Reported below, as any other value that is no number.
       }
-      throw wrong(name, "a number, 0 or more");
+      throw wrong(name, "a non-negative integer");
     }
 
     Duration duration(String name, Duration absent) {

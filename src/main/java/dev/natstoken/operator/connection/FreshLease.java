@@ -111,14 +111,14 @@ public final class FreshLease {
       return Optional.empty();
     }
     if (givenUp) {
-      return Optional.of("The lease was given up, so nothing is written any more");
+      return Optional.of("Write blocked: the leader Lease was released");
     }
     return renewed.map(this::since).filter(age -> age.compareTo(FRESH) < 0).isPresent()
         ? Optional.empty()
         : Optional.of(
-            "The lease "
+            "Write blocked: the leader Lease "
                 + renewed.map(r -> "was not renewed for " + since(r)).orElse("is not held")
-                + ", so nothing is written: another operator may lead");
+                + ", so another replica may be the leader");
   }
 
   /** Takes down what the API server said to a request. */

@@ -160,7 +160,7 @@ final class OperatorHttpClient extends HttpClient {
 
   @Override
   public <T> HttpResponse<T> send(HttpRequest request, HttpResponse.BodyHandler<T> handler) {
-    throw new UnsupportedOperationException("nobody waits for an answer in this way");
+    throw new UnsupportedOperationException("synchronous requests are not supported");
   }
 
   @Override

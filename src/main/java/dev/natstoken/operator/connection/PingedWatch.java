@@ -71,7 +71,7 @@ final class PingedWatch implements WebSocket.Listener {
         send(socket);
         Thread.sleep(interval);
         if (!heard && pingsAreAnswered.get()) {
-          end(socket, new IOException("no answer to a ping within " + interval));
+          end(socket, new IOException("no response to a ping within " + interval));
         }
       }
     } catch (InterruptedException e) {
@@ -89,7 +89,7 @@ final class PingedWatch implements WebSocket.Listener {
             .sendPing(ByteBuffer.allocate(0))
             .whenComplete((_, error) -> {
               if (error instanceof IOException || error instanceof CompletionException) {
-                end(socket, new IOException("no ping can be sent", error));
+                end(socket, new IOException("failed to send a ping", error));
               }
             });
   }
@@ -138,7 +138,7 @@ final class PingedWatch implements WebSocket.Listener {
       watch.onError(
           socket,
           error instanceof ProtocolException
-              ? new IOException("what came is no WebSocket any more", error)
+              ? new IOException("received invalid WebSocket data", error)
               : error);
     }
   }

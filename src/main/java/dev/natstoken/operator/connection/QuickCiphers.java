@@ -34,7 +34,7 @@ final class QuickCiphers {
       Arrays.sort(ciphers, Comparator.comparing(name -> !name.contains("CHACHA20")));
       return ciphers;
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("this JVM has no TLS", e);
+      throw new IllegalStateException("this JVM does not support TLS", e);
     }
   }
 }

@@ -14,11 +14,11 @@ import java.util.Optional;
  * </ol>
  */
 public enum HeldToken {
-  PUBLISHED("It holds the published token"),
+  PUBLISHED("The Secret contains the current token"),
   FORMER(
-      "It holds the former token, which the servers let in until the rotation under way ends and no"
-          + " longer"),
-  ENDED("It holds a token that has ended: the servers no longer let in clients that read it");
+      "The Secret contains the previous token, which stops working when the"
+          + " current rotation ends"),
+  ENDED("The Secret contains an outdated token that the servers reject");
 
   private final String sentence;
 

@@ -61,16 +61,16 @@ public final class ScheduleWish {
     return zone(window).isPresent()
         ? Optional.empty()
         : Optional.of(
-            "the operator does not know the time zone "
+            "time zone "
                 + window.timeZoneOrDefault()
-                + " of spec.rotation.window and goes by UTC");
+                + " in spec.rotation.window is unknown, so the operator uses UTC");
   }
 
   /** A rotation that waited for the window begins in the first half of it. */
   private static Optional<String> tooShort(WindowSpec window, RotationSpec rotation) {
     return Optional.of(
-            "spec.rotation.window is shorter than twice spec.rotation.overlap: a rotation that begins"
-                + " in it may end after it")
+            "spec.rotation.window is shorter than twice spec.rotation.overlap, so a"
+                + " rotation may finish after the window closes")
         .filter(_ -> window.length().compareTo(rotation.overlapOrDefault().multipliedBy(2)) < 0);
   }
 }

@@ -73,11 +73,11 @@ public record SecretTemplate(Map<String, String> texts) {
       Optional<TemplateText> text = TemplateText.parse(entry.getValue());
       if (RESERVED.contains(key) || !KEY.matcher(key).matches()) {
         return new Result.Refused(
-            "a Secret has key " + key + " by itself, or cannot have it; take another");
+            "key " + key + " is reserved or is not a valid Secret key. Rename the key");
       }
       if (text.isEmpty()) {
         return new Result.Refused(
-            "key " + key + " has {{ where none of " + known() + " follows; mend its text");
+            "key " + key + " contains an unknown placeholder. Use one of " + known());
       }
       parsed.put(key, text.get());
     }
@@ -88,7 +88,11 @@ public record SecretTemplate(Map<String, String> texts) {
     long bytes = parsed.values().stream().mapToLong(text -> text.bytes(values)).sum();
     if (bytes > MOST_BYTES) {
       return new Result.Refused(
-          "its keys would have " + bytes + " bytes, more than " + MOST_BYTES + "; make it shorter");
+          "the rendered keys total "
+              + bytes
+              + " bytes, more than the limit of "
+              + MOST_BYTES
+              + ". Shorten the template");
     }
     Map<String, String> data = new TreeMap<>();
     parsed.forEach((key, text) -> data.put(key, text.filledIn(values)));

@@ -94,10 +94,10 @@ public final class ServersNetworkPolicy {
     return spec.exporter()
         .filter(_ -> access.enabledOrDefault() && access.scrapersOrEmpty().isEmpty())
         .map(_ ->
-            "port "
+            "exporter port "
                 + ExporterContainer.PORT
-                + " of the exporter is closed to all, unless a NetworkPolicy of your own opens it:"
-                + " name Prometheus in spec.networkPolicy.scrapers");
+                + " is blocked unless another NetworkPolicy allows it: add Prometheus to"
+                + " spec.networkPolicy.scrapers");
   }
 
   private static int[] scrapedPorts(ServerSet set) {

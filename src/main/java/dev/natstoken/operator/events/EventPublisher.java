@@ -46,11 +46,11 @@ public final class EventPublisher {
         write(event);
       } catch (KubernetesClientException e) {
         if (!NamespaceDeletion.caused(e.getStatus())) {
-          log.warn("Event {} could not be written: {}", reason, e.getMessage());
+          log.warn("Failed to write Event {}: {}", reason, e.getMessage());
         }
       } catch (IllegalStateException | RejectedExecutionException e) {
         // From a client that is closed, or about to be: nobody is left to tell.
-        log.debug("Event {} comes too late, the program ends: {}", reason, e.getMessage());
+        log.debug("Dropped Event {} during shutdown: {}", reason, e.getMessage());
       }
     });
   }

@@ -5,47 +5,47 @@ package dev.natstoken.operator.events;
  * documentation, whose table is made from here.
  */
 public enum EventReason {
-  TokenPublished(Type.Normal, "The Secret holds the first token, generated or yours."),
+  TokenPublished(
+      Type.Normal, "The first token, generated or user-provided, was written to the token Secret."),
   TokenChanged(
       Type.Normal,
-      "The Secret holds a new token; its number and why it changed are in the message."),
+      "The token Secret contains a new token. The message gives the token"
+          + " generation and the cause."),
   RotationStarted(
-      Type.Normal,
-      "A [rotation](rotation.md) began: a new token is chosen, and servers go over to it. The"
-          + " message says why."),
+      Type.Normal, "A [rotation](tasks/rotate-tokens.md) started. The message gives the cause."),
   OverlapStarted(
       Type.Normal,
-      "Both tokens work. The message says until when, and how many clients are connected with the"
-          + " former one."),
-  RotationFinished(Type.Normal, "Only the new token works from now on."),
-  RotationWithdrawn(Type.Normal, "A rotation was called off before its token was published."),
+      "Both tokens work. The message gives the end of the overlap and the number"
+          + " of connections that use the previous token."),
+  RotationFinished(Type.Normal, "The rotation finished. Only the new token works."),
+  RotationWithdrawn(Type.Normal, "A rotation was canceled before the new token was published."),
   RotationImpossible(
       Type.Warning,
-      "The annotation `natstoken.dev/rotate` asked for a new token, but the token is yours"
-          + " (`spec.token.existingSecret`)."),
+      "The `natstoken.dev/rotate` annotation was ignored because the token comes"
+          + " from `spec.token.existingSecret`."),
   LookalikeIgnored(
       Type.Warning,
-      "Objects carry the labels of the resource's own, but neither its owner reference nor a name of"
-          + " theirs; or pods carry those by which the StatefulSet of `spec.serverRef` selects, and it"
-          + " does not control them. Nothing is read of them, and no server among them gets a token."
-          + " The message names up to three, at most once in ten minutes."),
+      "Objects have this resource's labels but not the expected owner and name, or"
+          + " pods match the selector of the `spec.serverRef` StatefulSet but are not"
+          + " controlled by it. The operator ignores them and never sends them the"
+          + " token. Lists up to 3 objects, at most once in 10 minutes."),
   ChangedByOthers(
       Type.Warning,
-      "Something changes fields of an object of the resource at each write of the operator, such as"
-          + " an admission webhook, or takes each write back. The message names the object, the"
-          + " fields and what to do, at most once in ten minutes. The operator leaves the first as"
-          + " it is and does the second more and more rarely, at last once in a minute."),
+      "An admission webhook or another controller modifies or reverts each write"
+          + " to a managed object. The operator accepts webhook changes, and repeats"
+          + " reverted writes with a backoff of up to 1 minute. Names the object and"
+          + " fields, at most once in 10 minutes."),
   StandingBack(
       Type.Warning,
-      "Another installation of the operator looks after this namespace; the one that writes this"
-          + " changes nothing, and goes on when the other is gone."),
+      "Another installation of the operator manages this namespace. The reporting"
+          + " installation makes no changes until the other one stops."),
   FormerTokenAccepted(
       Type.Warning,
-      "`FormerTokenAccepted` became `True`: servers let in a token that should not work any more."
-          + " The message says which and since when."),
+      "`FormerTokenAccepted` became `True`: some servers still accept an expired"
+          + " or revoked token. The message names the pods."),
   FormerTokenRefused(
-      Type.Normal, "`FormerTokenAccepted` went: no server lets in the former token any more."),
-  RolloutStarted(Type.Normal, "The servers have a new configuration to run, at first or later."),
+      Type.Normal, "`FormerTokenAccepted` was cleared: all servers reject the previous token."),
+  RolloutStarted(Type.Normal, "The rollout of an initial or changed server configuration started."),
   Ready(Type.Normal, "`Ready` became `True`."),
   Stalled(Type.Warning, "`Stalled` became `True`, or its message changed.");
 

@@ -27,10 +27,10 @@ public final class Remarks {
     tell(
         resource,
         EventReason.RotationImpossible,
-        "The annotation "
+        "Annotation "
             + NatsTokenAuth.ROTATE
-            + " changes nothing: the token is yours. Change it in the Secret named in"
-            + " spec.token.existingSecret");
+            + " has no effect on a user-provided token. To rotate the token, update the"
+            + " Secret named in spec.token.existingSecret");
   }
 
   /** Something looks like one of its objects and is none, if there is a sentence to say so. */
@@ -61,12 +61,12 @@ public final class Remarks {
       tell(
           resource,
           EventReason.StandingBack,
-          "The operator of namespace "
+          "The operator in namespace "
               + namespace
-              + " stands back: "
+              + " is on standby until "
               + other.get()
-              + " looks after this namespace (Lease natstokenauths.natstoken.dev). It goes on when"
-              + " that one is gone; if both are to run, let them watch different namespaces");
+              + " stops managing this namespace (Lease natstokenauths.natstoken.dev). To run"
+              + " both installations, configure them to watch different namespaces");
     }
   }
 

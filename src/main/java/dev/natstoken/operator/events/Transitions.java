@@ -71,9 +71,10 @@ public final class Transitions {
       tell(
           resource,
           EventReason.FormerTokenRefused,
-          "No server lets in the former token any more; some did from "
+          "All servers now reject the previous token (FormerTokenAccepted had been"
+              + " True since "
               + before.get().getLastTransitionTime()
-              + " on");
+              + ")");
     }
   }
 
@@ -86,17 +87,17 @@ public final class Transitions {
     }
     String secret = "Secret " + after.token().secretName();
     if (was == null) {
-      tell(resource, EventReason.TokenPublished, secret + " holds token generation " + is);
+      tell(resource, EventReason.TokenPublished, secret + " contains token generation " + is);
     } else {
       tell(
           resource,
           EventReason.TokenChanged,
           secret
-              + " holds a new token: generation "
+              + " contains a new token: generation "
               + is
-              + " after "
+              + " replaced "
               + was
-              + ", because "
+              + " because "
               + because(after.token().reason()));
     }
   }
@@ -115,11 +116,11 @@ public final class Transitions {
       tell(
           resource,
           EventReason.RotationStarted,
-          "Token generation "
-              + is.toGeneration()
-              + " will follow "
+          "Rotating the token from generation "
               + is.fromGeneration()
-              + ", because "
+              + " to "
+              + is.toGeneration()
+              + " because "
               + because(is.reason()));
     }
     boolean overlaps = Phase.Overlap.name().equals(is.phase());
@@ -130,7 +131,7 @@ public final class Transitions {
           EventReason.OverlapStarted,
           "Both tokens work until "
               + is.overlapEndsAt()
-              + (connected == null ? "" : "; connected with the former one: " + connected));
+              + (connected == null ? "" : "; connections using the previous token: " + connected));
     }
   }
 
@@ -141,29 +142,30 @@ public final class Transitions {
       tell(
           resource,
           EventReason.RotationFinished,
-          "Only token generation " + published + " works from now on");
+          "Rotation finished: only token generation " + published + " is accepted");
     } else if (published < was.toGeneration()) {
       tell(
           resource,
           EventReason.RotationWithdrawn,
-          "Token generation " + was.toGeneration() + " was called off before it was published");
+          "Rotation to token generation "
+              + was.toGeneration()
+              + " was canceled before the token was published");
     }
   }
 
   private static String because(String reason) {
     return switch (Cause.valueOf(reason)) {
-      case Created -> "there was none";
-      case Requested -> "the annotation " + NatsTokenAuth.ROTATE + " asked for it";
-      case Scheduled -> "spec.rotation.interval is over";
+      case Created -> "no token existed";
+      case Requested -> "the annotation " + NatsTokenAuth.ROTATE + " requested a rotation";
+      case Scheduled -> "spec.rotation.interval elapsed";
       case ExistingSecretChanged -> "the Secret in spec.token.existingSecret changed";
-      case Edited -> "somebody put it into the token Secret";
+      case Edited -> "the token Secret was edited";
       case OldCopy ->
-          "an old copy of the Secret came back, with a token that was given up since, so that one"
-              + " stays out. To have it back, put it into the Secret and take the annotation "
-              + "natstoken.dev/token-generation away, or bring it by spec.token.existingSecret";
+          "an old copy of the Secret with a retired token was restored. To reuse that"
+              + " token, write it to the Secret and remove the annotation"
+              + " natstoken.dev/token-generation, or provide it through spec.token.existingSecret";
       case Discarded ->
-          "the former one was deleted or blanked; that counts as compromised, so it stops working"
-              + " without an overlap";
+          "the previous token was deleted or cleared, which revokes it without an overlap";
     };
   }
 

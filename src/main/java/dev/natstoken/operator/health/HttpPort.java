@@ -98,7 +98,7 @@ final class HttpPort implements AutoCloseable {
     if (listener.isClosed()) {
       return;
     }
-    log.warn("A connection could not be accepted: {}", e.getMessage());
+    log.warn("Failed to accept a connection: {}", e.getMessage());
     end(all());
     try {
       Thread.sleep(PAUSE_MILLIS);
@@ -141,7 +141,7 @@ final class HttpPort implements AutoCloseable {
     try {
       listener.close();
     } catch (IOException e) {
-      log.debug("The port was not closed", e);
+      log.debug("Failed to close the listening socket", e);
     }
     end(all());
   }

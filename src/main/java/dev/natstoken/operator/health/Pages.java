@@ -23,7 +23,7 @@ final class Pages {
 
   void answer(String line, Way way) throws IOException {
     if (!answers.tryAcquire()) {
-      way.send(Answer.unavailable("too many ask at once\n"));
+      way.send(Answer.unavailable("too many concurrent requests\n"));
       return;
     }
     try {
@@ -36,12 +36,14 @@ final class Pages {
   private Answer answerTo(String line) {
     String[] words = line.split(" ", -1);
     if (words.length != 3 || !words[2].startsWith("HTTP/1.")) {
-      return new Answer(400, "this is no request of HTTP/1.1\n");
+      return new Answer(400, "invalid HTTP/1.1 request\n");
     }
     if (!words[0].equals("GET")) {
-      return new Answer(405, "only GET is answered\n");
+      return new Answer(405, "only GET is supported\n");
     }
     Supplier<Answer> page = byPath.get(words[1].split("\\?", 2)[0]);
-    return page == null ? new Answer(404, "only " + byPath.keySet() + "\n") : page.get();
+    return page == null
+        ? new Answer(404, "not found; available paths: " + byPath.keySet() + "\n")
+        : page.get();
   }
 }

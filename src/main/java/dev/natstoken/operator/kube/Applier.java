@@ -143,7 +143,7 @@ public final class Applier {
             .orElseThrow(() ->
                 new TryAgainException(
                     Ownership.describe(desired)
-                        + " came and went while it was created; trying again"));
+                        + " was created and deleted concurrently; retrying"));
     ownership.require(found, ours);
     return new Creation.Found<>(found);
   }

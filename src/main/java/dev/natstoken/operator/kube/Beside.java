@@ -39,7 +39,7 @@ public final class Beside<T> {
       return limited().join();
     } catch (CompletionException e) {
       if (e.getCause() instanceof TimeoutException) {
-        throw new TryAgainException("A request to the API server does not come to its end");
+        throw new TryAgainException("A request to the API server timed out; retrying");
       }
       if (e.getCause() instanceof RuntimeException cause) {
         throw cause;

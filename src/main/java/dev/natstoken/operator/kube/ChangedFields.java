@@ -26,21 +26,21 @@ final class ChangedFields {
     return written.getKind()
         + " "
         + written.getMetadata().getName()
-        + ": something changes "
+        + ": an admission webhook or policy changes "
         + String.join(", ", fields)
-        + " at each write of the operator, which leaves that so. Look for an admission webhook or"
-        + " policy (kubectl get mutatingwebhookconfigurations) and let it pass this object by, or"
-        + " write what it wants into the NatsTokenAuth";
+        + " on every write, and the operator keeps the change. Exclude this object"
+        + " from the mutation (kubectl get mutatingwebhookconfigurations), or set the"
+        + " same values in the NatsTokenAuth";
   }
 
   static String sentenceOfRival(HasMetadata written, List<String> fields) {
     return written.getKind()
         + " "
         + written.getMetadata().getName()
-        + ": somebody takes back each write of the operator"
+        + ": another controller reverts the operator's writes"
         + (fields.isEmpty() ? "" : " to " + String.join(", ", fields))
-        + ", so it writes more rarely. kubectl get --show-managed-fields says who; let him leave"
-        + " this object alone";
+        + ", so the operator is backing off. Find the controller with kubectl get -o"
+        + " yaml --show-managed-fields and configure it to ignore this object";
   }
 
   private void compare(String path, JsonNode written, JsonNode actual) {

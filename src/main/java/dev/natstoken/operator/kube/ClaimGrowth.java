@@ -98,12 +98,12 @@ public final class ClaimGrowth {
         Reason.ClaimsCannotGrow,
         "PersistentVolumeClaim "
             + claim.getMetadata().getName()
-            + " cannot grow to "
+            + " cannot be expanded to "
             + claims.wanted()
             + ": "
             + Problem.quoted(answer)
             + ". Set spec.jetstream.fileStore.pvc.size back to "
             + claims.report().size()
-            + "; the servers run on with what they have");
+            + ". The servers keep running");
   }
 }

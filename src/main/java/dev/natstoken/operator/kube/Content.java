@@ -66,7 +66,7 @@ record Content(ObjectNode tree) {
     try {
       return digest(SORTED.writeValueAsBytes(tree));
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a tree of plain values is always JSON", e);
+      throw new IllegalStateException("failed to serialize JSON", e);
     }
   }
 
@@ -74,7 +74,7 @@ record Content(ObjectNode tree) {
     try {
       return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(json));
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
+      throw new IllegalStateException("SHA-256 is unavailable", e);
     }
   }
 }

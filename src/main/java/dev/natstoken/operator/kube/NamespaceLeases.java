@@ -120,7 +120,8 @@ public final class NamespaceLeases extends AbstractEventSource<Lease, NatsTokenA
       boolean forbidden = e.getCode() == HttpURLConnection.HTTP_FORBIDDEN;
       if (forbidden && !warned.getAndSet(true)) {
         log.warn(
-            "Leases may not be used, so another operator beside this one is not noticed: {}",
+            "Access to Leases is forbidden, so other installations of the operator"
+                + " cannot be detected. Check the operator's RBAC rules: {}",
             e.getMessage());
       }
       boolean lost = e.getCode() == HttpURLConnection.HTTP_CONFLICT;
@@ -129,7 +130,9 @@ public final class NamespaceLeases extends AbstractEventSource<Lease, NatsTokenA
       }
       // Whoever was first goes on; whoever stood back, or lost a race, looks again.
       Optional<String> other =
-          lost ? Optional.of("another one") : before.flatMap(Known::other).filter(_ -> !forbidden);
+          lost
+              ? Optional.of("another installation")
+              : before.flatMap(Known::other).filter(_ -> !forbidden);
       Instant now = clock.instant();
       return new Known(other, "", now, now.plus(LOOK_AGAIN));
     }
@@ -150,7 +153,7 @@ public final class NamespaceLeases extends AbstractEventSource<Lease, NatsTokenA
     Instant now = clock.instant();
     Instant since = before.filter(b -> b.mark().equals(mark)).map(Known::since).orElse(now);
     if (!since.plus(duration(lease.get())).isAfter(now)) {
-      log.info("Looking after namespace {} from now on, in place of {}", namespace, shown);
+      log.info("Taking over namespace {} from {}", namespace, shown);
       return taken(lease.get());
     }
     return new Known(Optional.of(shown), mark, since, now.plus(LOOK_AGAIN));
@@ -240,7 +243,10 @@ public final class NamespaceLeases extends AbstractEventSource<Lease, NatsTokenA
           .ifPresent(l -> write(l, AT_THE_END_SECONDS));
     } catch (KubernetesClientException | IllegalStateException | RejectedExecutionException e) {
       // The latter two from a client that is closed already, or about to be.
-      log.debug("The Lease of namespace {} will run out by itself: {}", namespace, e.getMessage());
+      log.debug(
+          "Failed to shorten the Lease in namespace {}, which will expire instead: {}",
+          namespace,
+          e.getMessage());
     }
   }
 }

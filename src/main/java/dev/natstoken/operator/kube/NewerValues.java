@@ -26,8 +26,8 @@ final class NewerValues extends DeserializationProblemHandler {
     if (said.get(sentence).isEmpty()) {
       said.put(sentence, true);
       log.warn(
-          "{} is not known to this version of the operator and is taken as if it were not set: the"
-              + " CRDs are newer. Upgrade the operator",
+          "Ignoring unknown value {}: the CRDs are newer than the operator. Upgrade"
+              + " the operator",
           sentence);
     }
     return null;

@@ -61,7 +61,7 @@ public record Newest(KubernetesClient client, String namespace) {
         .filter(r -> owner.uid().equals(r.getMetadata().getUid()))
         .filter(r -> !r.isMarkedForDeletion())
         .isEmpty()) {
-      throw new TryAgainException("NatsTokenAuth " + owner.name() + " is gone; trying again");
+      throw new TryAgainException("NatsTokenAuth " + owner.name() + " no longer exists; retrying");
     }
   }
 

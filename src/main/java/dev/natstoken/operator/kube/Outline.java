@@ -42,7 +42,7 @@ final class Outline {
       outline.setMetadata(of(object.getMetadata()));
       return SharedEmpties.in(outline);
     } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("each kind can be made without content", e);
+      throw new IllegalStateException("failed to instantiate an empty object", e);
     }
   }
 

@@ -26,13 +26,13 @@ record Ownership(Owner owner, String fieldManager) {
     }
     if (owner.isLeft(actual)) {
       throw new TryAgainException(
-          describe(actual) + " is of this NatsTokenAuth and has no owner; taking it up");
+          describe(actual) + " was created for this NatsTokenAuth but has no owner; adopting it");
     }
     if (owner.predecessorControls(actual)) {
       throw new TryAgainException(
           describe(actual)
-              + " still belongs to a deleted NatsTokenAuth of this name; waiting for the garbage"
-              + " collector");
+              + " still belongs to a deleted NatsTokenAuth with the same name; waiting for"
+              + " the garbage collector");
     }
     throw conflict(actual, madeHere(actual));
   }
@@ -41,10 +41,11 @@ record Ownership(Owner owner, String fieldManager) {
     return new ProblemException(
         Reason.NameConflict,
         describe(actual)
-            + " exists and does not belong to this NatsTokenAuth; it is left alone. "
+            + " already exists and does not belong to this NatsTokenAuth. "
             + (madeHere
-                ? "The operator made it, and somebody took its labels or its owner away: put them"
-                    + " back, or delete it to have it made anew, which restarts servers that use it"
+                ? "The operator created it, but its labels or owner reference were removed."
+                    + " Restore them, or delete the object so that the operator recreates it,"
+                    + " which restarts any servers that use it"
                 : "Rename or delete it, or give the NatsTokenAuth another name"));
   }
 

@@ -28,7 +28,7 @@ import java.util.Optional;
 public final class PodMonitors {
 
   static final String NO_SUCH_KIND =
-      "spec.monitoring.podMonitor has no effect: the Kubernetes cluster has no API "
+      "spec.monitoring.podMonitor has no effect because the cluster does not serve "
           + PodMonitor.API_VERSION
           + " (install Prometheus Operator)";
 

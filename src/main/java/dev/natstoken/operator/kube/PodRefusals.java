@@ -96,11 +96,11 @@ public final class PodRefusals {
   static Problem problem(StatefulSet set, String answer, boolean mayPass) {
     return new Problem(
         Reason.PodsRefused,
-        "Kubernetes refuses pods of StatefulSet "
+        "StatefulSet "
             + set.getMetadata().getName()
-            + "; an Event says "
+            + " cannot create pods; an Event reports "
             + Problem.reported(answer)
-            + ". Raise the quota or mend the policy",
+            + ". Increase the quota or fix the admission policy",
         mayPass);
   }
 

@@ -27,9 +27,10 @@ public final class Redaction {
       return e;
     }
     String text =
-        "the answer about Secret "
+        "the response for Secret "
             + secret.getMetadata().getName()
-            + " quotes it and is not shown; look at the admission webhooks of the Kubernetes cluster";
+            + " is redacted because it contains Secret data; check the cluster's admission"
+            + " webhooks";
     return new KubernetesClientException(
         text,
         e.getCode(),

@@ -17,13 +17,15 @@ public final class RetryMessage {
     }
     if (cause instanceof KubernetesClientException api) {
       return api.getStatus() == null
-          ? "The API server cannot be reached; trying again"
-          : "The API server answered "
+          ? "Cannot reach the API server; retrying"
+          : "The API server returned "
               + api.getCode()
               + " "
               + api.getStatus().getReason()
-              + "; trying again";
+              + "; retrying";
     }
-    return cause.getClass().getSimpleName() + "; trying again, see the operator's log";
+    return "Reconciliation failed with "
+        + cause.getClass().getSimpleName()
+        + "; retrying. See the operator's log";
   }
 }

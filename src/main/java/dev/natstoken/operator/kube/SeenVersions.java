@@ -41,6 +41,6 @@ record SeenVersions(Newest newest) {
   /** What to throw where an object is not as it was seen. */
   static TryAgainException overtaken(HasMetadata object) {
     return new TryAgainException(
-        Ownership.describe(object) + " changed since it was seen; trying again");
+        Ownership.describe(object) + " was modified concurrently; retrying");
   }
 }

@@ -37,7 +37,7 @@ public final class ServedKinds {
             .orElse(true);
     if (!served) {
       log.warn(
-          "{} is no kind of this Kubernetes cluster, so there is none to look after: apply the CRD"
+          "The cluster does not serve {}, so its controller is disabled. Apply the CRD"
               + " {} and restart the operator",
           HasMetadata.getKind(kind),
           HasMetadata.getFullResourceName(kind));

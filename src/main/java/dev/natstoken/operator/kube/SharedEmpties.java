@@ -59,7 +59,7 @@ final class SharedEmpties {
       try {
         return LOOKUP.unreflect(method);
       } catch (IllegalAccessException e) {
-        throw new IllegalStateException(method + " is public", e);
+        throw new IllegalStateException("cannot access " + method, e);
       }
     }
 
@@ -72,7 +72,7 @@ final class SharedEmpties {
           set.invoke(object, Map.of());
         }
       } catch (Throwable e) {
-        throw new IllegalStateException("a getter and its setter", e);
+        throw new IllegalStateException("failed to call a getter or setter", e);
       }
     }
   }

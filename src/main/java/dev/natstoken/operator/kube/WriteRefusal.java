@@ -68,10 +68,10 @@ public final class WriteRefusal {
         ? Optional.of(
             new Problem(
                 Reason.WriteRefused,
-                "The API server refuses a request: "
+                "The API server rejected a request: "
                     + Problem.quoted(detail(e))
                     + (e.getCode() == 422
-                        ? ". Change what it names"
+                        ? ". Fix the invalid field"
                         : ". Check the operator's roles, quotas, admission policies and webhooks"),
                 isMissingRight(e) || isNotCounted(e)))
         : Optional.empty();

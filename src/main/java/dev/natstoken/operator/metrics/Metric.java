@@ -14,33 +14,33 @@ public enum Metric {
   ROTATION_PHASE(
       "natstoken_rotation_phase",
       Kind.RESOURCE,
-      "1 for the phase of the rotation that runs: Prepare, Split, Overlap or Finish",
+      "1 for the current rotation phase: Prepare, Split, Overlap or Finish",
       "phase"),
   ROTATION_START(
       "natstoken_rotation_start_timestamp_seconds",
       Kind.RESOURCE,
-      "When the rotation that runs was first reported"),
+      "When the current rotation was first reported"),
   OVERLAP_END(
       "natstoken_overlap_end_timestamp_seconds",
       Kind.RESOURCE,
-      "When the former token stops working at the latest; from the phase Overlap on"),
+      "When the overlap is scheduled to end; present from the Overlap phase on"),
   FORMER_TOKEN_CONNECTIONS(
       "natstoken_former_token_connections",
       Kind.RESOURCE,
-      "Clients that are connected with the former token, in a rotation, if known"),
+      "Number of client connections that use the previous token during a rotation," + " if known"),
   CERTIFICATE_EXPIRY(
       "natstoken_certificate_expiry_timestamp_seconds",
       Kind.RESOURCE,
-      "When the first of the certificates of spec.tls expires"),
+      "When the earliest certificate in spec.tls expires"),
   SERVERS_READY(
       "natstoken_servers_ready",
       Kind.RESOURCE,
-      "Servers that are ready, on the newest configuration unless a rotation runs"),
-  SERVERS_WANTED("natstoken_servers_wanted", Kind.RESOURCE, "Servers that there should be by now"),
+      "Number of ready servers; outside a rotation, only those with the latest" + " configuration"),
+  SERVERS_WANTED("natstoken_servers_wanted", Kind.RESOURCE, "Desired number of servers"),
   TOKEN_START(
       "natstoken_token_start_timestamp_seconds",
       Kind.RESOURCE,
-      "When the published token came into use"),
+      "When the current token became active"),
   NEXT_ROTATION(
       "natstoken_next_rotation_timestamp_seconds",
       Kind.RESOURCE,
@@ -48,63 +48,68 @@ public enum Metric {
   LAST_PROOF(
       "natstoken_last_proof_timestamp_seconds",
       Kind.RESOURCE,
-      "When this operator last found all servers proved, by answers no older than a resync"),
+      "When the operator last verified all servers, using results at most one"
+          + " resync interval old"),
 
   LEADER(
       "natstoken_operator_leader",
       Kind.GAUGE,
-      "1 for the operator pod that works, 0 for one that stands by"),
-  RESOURCES("natstoken_operator_resources", Kind.GAUGE, "Resources that the operator looks after"),
+      "1 if this operator pod is the leader, 0 if it is on standby"),
+  RESOURCES(
+      "natstoken_operator_resources", Kind.GAUGE, "Number of resources that the operator manages"),
   RESOURCES_UNNAMED(
       "natstoken_operator_resources_unnamed",
       Kind.GAUGE,
-      "Those without metrics of their own, because there are more than the limit"),
+      "Number of resources that have no per-resource metrics because the limit was" + " reached"),
   CONDITIONS(
       "natstoken_operator_conditions",
       Kind.GAUGE,
-      "Resources in which the condition of this type is True",
+      "Number of resources whose condition of this type is True",
       "type"),
   ROTATIONS(
       "natstoken_operator_rotations",
       Kind.GAUGE,
-      "Resources with a rotation in this phase",
+      "Number of resources in this rotation phase",
       "phase"),
   FORMER_TOKENS(
       "natstoken_operator_former_token_connections",
       Kind.GAUGE,
-      "Clients that are connected with a former token, over all resources"),
+      "Number of client connections that use a previous token, across all resources"),
   RECONCILING(
       "natstoken_operator_reconciling",
       Kind.GAUGE,
-      "Resources that are being reconciled, by their kind; 48 NatsTokenAuth at most",
+      "Number of reconciliations in progress, by kind; at most 48 for NatsTokenAuth",
       "kind"),
   QUEUE(
       "natstoken_operator_queue_length",
       Kind.GAUGE,
-      "Resources that wait for a turn, mostly behind others of their namespace, by their kind",
+      "Number of resources queued for reconciliation, by kind",
       "kind"),
   RESTARTS_WAITING(
       "natstoken_operator_restarts_waiting",
       Kind.GAUGE,
-      "Resources whose servers wait for their turn to take up what nobody asked for, such as a new"
-          + " version of the operator"),
+      "Number of resources queued for an automatic rollout, such as after an"
+          + " operator upgrade"),
   PROBES(
       "natstoken_operator_probes_total",
       Kind.COUNTER,
-      "Servers that were asked who gets in or for their routes, by what came of it",
+      "Total number of authentication and route checks of servers, by result",
       "result"),
   HEAP_USED(
       "natstoken_operator_heap_used_ratio",
       Kind.GAUGE,
-      "Share of the heap that the last collection of all could not free; from 0.9 on, resources"
-          + " without servers wait, and the operator's memory limit should be raised"),
+      "Fraction of the heap in use after the last full garbage collection; at 0.9"
+          + " or more, provisioning of new resources is suspended and the memory limit"
+          + " should be increased"),
   WATCHES(
-      "natstoken_operator_watches", Kind.GAUGE, "Watches at the API server that should be open"),
+      "natstoken_operator_watches",
+      Kind.GAUGE,
+      "Number of API server watches that the operator expects to be open"),
   WATCH_GAP(
       "natstoken_operator_watch_gap_seconds",
       Kind.GAUGE,
-      "For how long the worst watch has not been open, as the scrapes saw it: the operator does not"
-          + " see what changed since then; 0 while all are open");
+      "Longest time for which a watch has been disconnected, sampled at scrapes; 0"
+          + " if all watches are open");
 
   /** What a series of the metric speaks of, and how its values go. */
   public enum Kind {

@@ -40,7 +40,7 @@ public final class BroughtToken {
             .orElseThrow(() ->
                 new ProblemException(
                     Reason.ExistingSecretMissing,
-                    where + " does not exist. Add it with the token"));
+                    where + " does not exist. Add the key with the token as its value"));
     try {
       return Token.brought(text);
     } catch (InvalidTokenException e) {

@@ -128,8 +128,8 @@ public record Certificates(
                     Reason.TlsSecretMissing,
                     "Secret "
                         + name
-                        + " (spec.serverRef.caSecretName) does not exist in this namespace, or has"
-                        + " no ca.crt. Create it with the ca.crt of the servers' certificates"));
+                        + " (spec.serverRef.caSecretName) does not exist in this namespace, or has no"
+                        + " ca.crt. Create it with the servers' CA certificate in ca.crt"));
     try {
       return Authorities.read(text);
     } catch (InvalidCertificateException e) {
@@ -200,9 +200,8 @@ public record Certificates(
                         + name
                         + " ("
                         + field
-                        + ") does not exist in this namespace. Create it with tls.crt, tls.key"
-                        + " and ca.crt, or see why the cert-manager Certificate behind it is"
-                        + " not issued"));
+                        + ") does not exist in this namespace. Create it with tls.crt, tls.key and"
+                        + " ca.crt, or check why cert-manager has not issued the Certificate"));
     try {
       ServerCertificate certificate =
           ServerCertificate.read(
@@ -226,7 +225,7 @@ public record Certificates(
                     + key
                     + " of Secret "
                     + secret.getMetadata().getName()
-                    + " does not exist. Add it, in PEM form"));
+                    + " does not exist. Add it in PEM format"));
   }
 
   /** An empty one counts as absent: cert-manager leaves ca.crt empty for public authorities. */

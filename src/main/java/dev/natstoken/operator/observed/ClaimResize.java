@@ -52,14 +52,14 @@ final class ClaimResize {
         Reason.ClaimsCannotGrow,
         "PersistentVolumeClaim "
             + claim.getMetadata().getName()
-            + " cannot grow to "
+            + " cannot be expanded to "
             + claims.wanted()
             + ": "
             + Problem.quoted(said)
-            + ". Make room in the storage, whose driver then tries again, or set"
-            + " spec.jetstream.fileStore.pvc.size to less, down to "
+            + ". Add storage capacity so that the driver can retry, or reduce"
+            + " spec.jetstream.fileStore.pvc.size (minimum "
             + claims.inTheSet()
-            + "; the servers run on with what they have");
+            + "). The servers keep running");
   }
 
   /** What to do for claims whose servers may have to restart. */
@@ -75,11 +75,11 @@ final class ClaimResize {
   private static String waiting(PersistentVolumeClaim claim, String server) {
     return "PersistentVolumeClaim "
         + claim.getMetadata().getName()
-        + " waits for its file system ("
+        + " is waiting for a file system resize ("
         + FILE_SYSTEM
-        + "). If that lasts for minutes, its driver needs a restart: delete Pod "
+        + "). If this takes several minutes, the driver requires a pod restart: delete Pod "
         + server
-        + ", and the next one when all servers are ready again";
+        + ", and wait until all servers are ready before deleting the next pod";
   }
 
   private static List<PersistentVolumeClaimCondition> conditions(PersistentVolumeClaim claim) {

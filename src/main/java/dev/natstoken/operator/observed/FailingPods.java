@@ -88,8 +88,7 @@ public final class FailingPods {
   }
 
   private static Problem problem(String sentence) {
-    return new Problem(
-        Reason.PodsFailing, sentence + "; servers that run keep their configuration");
+    return new Problem(Reason.PodsFailing, sentence + ". Running servers keep their configuration");
   }
 
   private static Optional<Failure> lasting(Collection<Pod> pods, Instant now) {

@@ -130,11 +130,11 @@ public record FileStoreClaims(
         largest,
         SMALLER_FIRST.compare(inTheSet, wanted) < 0
             ? Optional.of(
-                "The claims grow from "
+                "Expanding PersistentVolumeClaims from "
                     + inTheSet
                     + " to "
                     + wanted
-                    + "; the servers run meanwhile"
+                    + " while the servers keep running"
                     + ClaimResize.waiting(claims).map(w -> ". " + w).orElse(""))
             : Optional.empty());
   }

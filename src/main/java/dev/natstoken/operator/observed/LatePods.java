@@ -28,15 +28,16 @@ public final class LatePods {
             + name
             + " has not been ready"
             + Rollout.lastChange(pod).map(since -> " since " + since).orElse("")
-            + ". kubectl describe pod "
+            + ". Check kubectl describe pod "
             + name
-            + " and its log say why"
+            + " and the pod's log"
         : "Pod "
             + name
-            + " should have been gone by "
+            + " should have terminated by "
             + deadline
-            + ", so its node "
+            + "; its node "
             + (pod.getSpec() == null ? "" : pod.getSpec().getNodeName() + " ")
-            + "does not answer. Bring that back, or delete the Node if it is off for good";
+            + "may be unreachable. Recover the node, or delete the Node object if the"
+            + " machine is permanently shut down";
   }
 }

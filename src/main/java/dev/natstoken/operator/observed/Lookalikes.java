@@ -22,24 +22,25 @@ public final class Lookalikes {
   public static Optional<String> sentence(List<HasMetadata> lookalikes) {
     return named(lookalikes)
         .map(names ->
-            "Ignored, for the labels are those of this NatsTokenAuth, but not owner and name: "
+            "Ignoring objects that have the labels of this NatsTokenAuth but not the"
+                + " expected owner and name: "
                 + names
-                + ". Take the label "
+                + ". Remove the label "
                 + Labels.INSTANCE
                 + " or "
                 + Labels.RESOURCE
-                + " away from each, or delete it");
+                + " from each object, or delete it");
   }
 
   /** The same for pods that the selector of a StatefulSet of somebody else selects. */
   public static Optional<String> sentence(StatefulSet set, List<Pod> selected) {
     return named(selected)
         .map(names ->
-            "Ignored, for the selector of StatefulSet "
+            "Ignoring pods that StatefulSet "
                 + set.getMetadata().getName()
-                + " selects it, but does not control it: "
+                + " selects but does not control: "
                 + names
-                + ". Take the labels of the selector away from each, or delete it");
+                + ". Remove the selector labels from each pod, or delete it");
   }
 
   private static Optional<String> named(List<? extends HasMetadata> lookalikes) {

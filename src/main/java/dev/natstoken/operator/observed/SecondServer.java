@@ -27,12 +27,12 @@ public record SecondServer(Optional<String> hindrance) {
     if (!spec.rotationOrDefault().surgeOrDefault()) {
       return new SecondServer(Optional.of("spec.rotation.surge is false"));
     } else if (spec.jetstreamIfAny().isPresent()) {
-      return new SecondServer(Optional.of("with JetStream no second one can stand in for it"));
+      return new SecondServer(Optional.of("a surge server cannot be used with JetStream"));
     } else if (unnamed.isPresent()) {
       return new SecondServer(
           Optional.of(
-              "no second one can stand in for it, because the certificate of spec.tls is not valid"
-                  + " for "
+              "a surge server cannot be used because the certificate in spec.tls is not"
+                  + " valid for "
                   + unnamed.get()));
     }
     return new SecondServer(Optional.empty());
@@ -66,6 +66,6 @@ public record SecondServer(Optional<String> hindrance) {
         spec.replicasOrDefault() == 1 && !spec.rotationOrDefault().overlapOrDefault().isZero();
     return hindrance
         .filter(_ -> counts)
-        .map(why -> "a new token cuts its clients while it restarts: " + why);
+        .map(why -> "rotating the token causes downtime while the server restarts: " + why);
   }
 }

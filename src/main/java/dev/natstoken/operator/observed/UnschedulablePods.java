@@ -29,12 +29,13 @@ public final class UnschedulablePods {
         .findFirst()
         .map(u ->
             new Problem(
-                Reason.PodsUnschedulable, u.sentence() + ". Make room, or change " + wishes));
+                Reason.PodsUnschedulable,
+                u.sentence() + ". Add node capacity, or change " + wishes));
   }
 
   /** The same as soon as it waits. */
   public static Optional<String> waiting(Collection<Pod> pods) {
-    return unschedulable(pods).findFirst().map(u -> u.sentence() + ". A new one may be on its way");
+    return unschedulable(pods).findFirst().map(u -> u.sentence() + ". Waiting for a suitable node");
   }
 
   private record Unschedulable(String sentence, Instant since) {}
@@ -58,7 +59,7 @@ public final class UnschedulablePods {
     return new Unschedulable(
         "Pod "
             + pod.getMetadata().getName()
-            + " finds no node: "
+            + " cannot be scheduled: "
             + Problem.reported(condition.getMessage()),
         Instant.parse(condition.getLastTransitionTime()));
   }

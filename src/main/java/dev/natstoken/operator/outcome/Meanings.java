@@ -22,23 +22,23 @@ record Meanings(Map<ConditionState, String> byState) {
   static Meanings inRotation() {
     return on(
             READY_TRUE,
-            "A [rotation](rotation.md) is under way and stands in this phase. Servers let in the"
-                + " published token, and its clients are served.")
+            "A [rotation](tasks/rotate-tokens.md) is in this phase. At least one ready"
+                + " server accepts the published token.")
         .and(
             READY_FALSE,
-            "As for `True`, but no ready server lets in the published token right now. Passes"
-                + " when a server is back; after a token was edited by hand, when the first server"
-                + " has it.");
+            "A rotation is in this phase, but no ready server accepts the published"
+                + " token. This clears when such a server becomes ready. It is expected"
+                + " briefly after a manual edit of the token.");
   }
 
   /** Those of a problem that only a person can mend. */
   static Meanings stalled() {
-    return on(READY_FALSE, "See below. Servers that run keep running as they are.")
+    return on(READY_FALSE, "The resource is stalled. Running servers keep running.")
         .and(
             STALLED,
-            "Something that the operator cannot mend. It looks again after 2 seconds, then more"
-                + " rarely the longer it lasts, at last every 30 seconds, and goes on by itself"
-                + " once the cause is gone. Changes of what it watches are seen at once.");
+            "The problem needs manual intervention. The operator checks again with a"
+                + " backoff of 2 to 30 seconds, or as soon as a watched object changes, and"
+                + " resumes when the cause is fixed.");
   }
 
   /** And what it means there. */

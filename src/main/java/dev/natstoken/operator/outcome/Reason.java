@@ -26,180 +26,190 @@ public enum Reason {
   Serving(
       on(
           READY_TRUE,
-          "All wanted servers are ready on the newest configuration, and are proved (or cannot be"
-              + " asked for a proof, see `Verified`; with `spec.requireProof` that is not enough).")),
+          "All servers are ready with the latest configuration and are verified."
+              + " Servers that the operator cannot verify also count, unless"
+              + " `spec.requireProof` is true; see `Verified`.")),
   RollingOut(
       on(
               READY_FALSE,
-              "Not all servers are ready on the newest configuration. Those that are ready serve.")
-          .and(RECONCILING, "As for `Ready`.")),
+              "Some servers are not yet ready with the latest configuration. Ready servers"
+                  + " keep serving clients.")
+          .and(RECONCILING, "Same as for `Ready`.")),
   Proving(
       on(
               READY_FALSE,
-              "All are ready, not all are proved. Passes within seconds; if not, or with"
-                  + " `spec.requireProof`, see `Verified`.")
-          .and(RECONCILING, "As for `Ready`.")),
+              "All servers are ready, but some are not verified. If this lasts more than a"
+                  + " few seconds, see `Verified`.")
+          .and(RECONCILING, "Same as for `Ready`.")),
   Joining(
       on(
               READY_FALSE,
-              "All are ready and proved, but not every one has routes to all others: a message"
-                  + " could miss its receiver. Passes within seconds; if not, look at DNS and at"
-                  + " network policies for port 6222.")
-          .and(RECONCILING, "As for `Ready`.")
-          .and(VERIFIED_UNKNOWN, "As for `Ready`.")),
+              "All servers are ready and accept the token, but some routes are missing, so"
+                  + " messages may not reach every subscriber. If this lasts more than a few"
+                  + " seconds, check DNS and the NetworkPolicies for port 6222.")
+          .and(RECONCILING, "Same as for `Ready`.")
+          .and(VERIFIED_UNKNOWN, "Same as for `Ready`.")),
   Prepare(
       inRotation()
           .and(
               RECONCILING,
-              "Another token is chosen, or will be as soon as the last change of the servers is"
-                  + " over.")),
-  Split(inRotation().and(RECONCILING, "A rotation moves servers from one token to the other.")),
+              "A new token has been selected, or will be selected when the current rollout"
+                  + " finishes.")),
+  Split(inRotation().and(RECONCILING, "Servers are switching to the new token.")),
   Overlap(
       inRotation()
           .and(
               RECONCILING,
-              "Both tokens work, and a change of the spec waits for the end of the rotation. Absent"
-                  + " in an overlap without such a change.")),
-  Finish(inRotation().and(RECONCILING, "A rotation moves servers from one token to the other.")),
+              "Both tokens work, and a spec change is deferred until the rotation ends."
+                  + " Without a deferred change, the condition is absent during the overlap.")),
+  Finish(inRotation().and(RECONCILING, "Servers are switching to the new token.")),
   ClaimsGrowing(
       on(
           RECONCILING,
-          "The claims of the servers are on their way to the size in"
-              + " `jetstream.fileStore.pvc.size`. `Ready` stays.")),
+          "The PersistentVolumeClaims are being expanded to"
+              + " `spec.jetstream.fileStore.pvc.size`. `Ready` is not affected.")),
   Leaving(
       on(
           RECONCILING,
-          "Servers that are too many, such as the second one of a rotation with one replica, send"
-              + " their clients to the others and go. `Ready` stays.")),
+          "Surplus servers, such as the surge server after a rotation, are draining"
+              + " their client connections. `Ready` is not affected.")),
   Retrying(
-      on(READY_UNKNOWN, "An error came before the first report; the operator tries again.")
+      on(
+              READY_UNKNOWN,
+              "An error occurred before the first status update. The operator is retrying.")
           .and(
               RECONCILING,
-              "The last try ended in an error, named in the message. Tries go on for ever, at most"
-                  + " a minute apart. `Ready` and `Verified` stay as they were. What"
-                  + " often passes by itself stands here for a minute (`stalledAfter` of the chart)"
-                  + " before it is `Stalled`: a Secret, a StatefulSet or a consent that is not there"
-                  + " yet, a right that the operator lacks, a quota that is not counted yet.")),
+              "The last reconciliation failed with the error in the message. The operator"
+                  + " retries indefinitely, at most 1 minute apart. `Ready` and `Verified` keep"
+                  + " their values. Problems that are often temporary appear here for 1 minute"
+                  + " (Helm value `stalledAfter`) before they become `Stalled`: a missing"
+                  + " Secret, StatefulSet, namespace grant or RBAC permission, or a quota whose"
+                  + " usage is not yet calculated.")),
   Revoking(
       on(
           FORMER_TOKEN,
-          "Servers still let in a token that was discarded; the message names them, and the time of"
-              + " the transition says since when. Passes within seconds: the operator deletes their"
-              + " pods itself and waits for none of them. If not, a pod is on a node that does not"
-              + " answer.")),
+          "The pods named in the message still accept a revoked token. The operator"
+              + " deletes them, which normally takes seconds. If a pod remains, check"
+              + " whether its node is unreachable.")),
   OverlapOver(
       on(
           FORMER_TOKEN,
-          "Servers still let in the former token a minute after its time: after the end of the"
-              + " overlap, or after the next token was published without one. The message says since"
-              + " when and names them. Passes when each has gone over; if not, servers fail, and the"
-              + " others are needed as they are.")),
+          "The pods named in the message still accept the previous token 1 minute"
+              + " after the overlap ended, or after a token was published without an"
+              + " overlap. This clears when they have restarted with the new token. If it"
+              + " persists, fix the failing servers that block the rollout.")),
   Proved(
       on(
           VERIFIED_TRUE,
-          "Every server lets in the token, refuses no token and a wrong one, and runs exactly this"
-              + " configuration. Asked again after a restart and once per resync (5 minutes).")),
+          "Every server accepts the token, rejects a wrong or missing token, and runs"
+              + " the expected configuration. The operator verifies this after each restart"
+              + " and once per resync interval (default: 5 minutes).")),
   ProofFailed(
       on(
           VERIFIED_FALSE,
-          "A server answered otherwise: it refuses the token, runs another configuration, or shows"
-              + " another certificate than it should. The message names the pod and says what to do"
-              + " if that lasts.")),
-  Pending(on(VERIFIED_UNKNOWN, "Not every server is ready and proved yet.")),
+          "A server rejects the token, runs an unexpected configuration or presents an"
+              + " unexpected certificate. The message gives the pod and the next step.")),
+  Pending(on(VERIFIED_UNKNOWN, "Some servers are not yet ready and verified.")),
   Unreachable(
       on(
           VERIFIED_UNKNOWN,
-          "The operator gets no answer of a nats-server, for example because of a NetworkPolicy or"
-              + " a [service mesh](meshes.md). Readiness alone then decides `Ready`; but in a rotation no token is"
-              + " published for servers that could be asked before. It tries again as when"
-              + " `Stalled`.")),
+          "The operator cannot reach a server, for example because of a NetworkPolicy"
+              + " or a service mesh, and retries with a backoff. Pod readiness determines"
+              + " `Ready` unless `spec.requireProof` is true. If the servers were reachable"
+              + " before, a rotation does not publish the new token.")),
   Inconclusive(
       on(
           VERIFIED_UNKNOWN,
-          "A server answers, but does not tell what it thinks of the token: it is full"
-              + " (`max_connections`) or shutting down; or nothing vouches for its certificate,"
-              + " and it was not shown the token. The message says what to raise or to name."
-              + " Readiness alone then decides `Ready`.")),
+          "A server responds but cannot be verified: it has reached `max_connections`,"
+              + " is shutting down, or presents an untrusted certificate and was not sent"
+              + " the token. Pod readiness determines `Ready` unless `spec.requireProof` is true.")),
   Paused(
-      on(READY_UNKNOWN, "`spec.paused` was true from the start: nothing was created.")
+      on(
+              READY_UNKNOWN,
+              "The resource was created with `spec.paused: true`, so no objects were created.")
           .and(
               PAUSED,
-              "`spec.paused` is true: nothing is changed or repaired, and the rest of the status is"
-                  + " old.")),
+              "`spec.paused` is true. Reconciliation is suspended, and the rest of the"
+                  + " status may be out of date.")),
 
   Bound(
       on(
           READY_TRUE,
-          "The Secret of a [NatsTokenAccess](access.md) holds the token and the servers that its"
-              + " NatsTokenAuth publishes.")),
+          "The Secret of this [NatsTokenAccess](tasks/cross-namespace-access.md)"
+              + " contains the token and server addresses that the NatsTokenAuth publishes.")),
   AwaitingToken(
       on(
               READY_FALSE,
-              "The NatsTokenAuth of a [NatsTokenAccess](access.md) has no token to give yet, or a"
-                  + " Secret of a deleted namesake is about to go. Passes by itself.")
-          .and(RECONCILING, "As for `Ready`.")),
+              "This [NatsTokenAccess](tasks/cross-namespace-access.md) is waiting for the"
+                  + " NatsTokenAuth to publish a token, or for garbage collection of the Secret"
+                  + " of a deleted NatsTokenAccess with the same name.")
+          .and(RECONCILING, "Same as for `Ready`.")),
 
   NameConflict(
-      "An object with a name that the operator needs exists and does not belong to this resource."
-          + " It is left alone.",
+      "An object with a name that the operator needs already exists and does not"
+          + " belong to this resource. The operator does not modify it.",
       "Rename or delete that object, or give the resource another name.",
-      "The object in the message: `kubectl -n shop get KIND NAME -o yaml`. Its owner references and"
-          + " labels say whose it is."),
+      "Find the object's owner references and labels with `kubectl -n shop get"
+          + " KIND NAME -o yaml`."),
   ExistingSecretMissing(
-      "The Secret of `spec.token.existingSecret`, or its key, does not exist.",
-      "Create the Secret or the key; or mend the reference.",
-      "`kubectl -n shop get secret NAME`; if it comes from External Secrets or a vault, at that. The"
-          + " servers keep the last token."),
+      "The Secret or key in `spec.token.existingSecret` does not exist. The"
+          + " servers keep the last valid token.",
+      "Create the Secret or key, or fix the reference.",
+      "Run `kubectl -n shop describe secret NAME`. If a tool such as External"
+          + " Secrets creates the Secret, check that tool's status."),
   InvalidToken(
-      "The token in your Secret, or one that was written into `NAME-nats-token`, cannot be used:"
-          + " empty, too weak, longer than 72 bytes, with a forbidden character (often a line break"
-          + " at the end), or in the form of a bcrypt hash.",
-      "Put in another token: `openssl rand -hex 32` makes a good one. In `NAME-nats-token`, a blank"
-          + " key gives a generated one.",
-      "The message says what is wrong with the token. A line break at the end, put in by `echo`, is"
-          + " the usual one. The servers keep the last token."),
+      "The token in your Secret or in `NAME-nats-token` is empty, weak or longer"
+          + " than 72 bytes, contains a forbidden character, or looks like a bcrypt"
+          + " hash. The servers keep the last valid token.",
+      "Set a valid token, for example from `openssl rand -hex 32`. Clearing the"
+          + " key in `NAME-nats-token` revokes the token and generates a new one.",
+      "The message names the violated rule. A common cause is a trailing line"
+          + " break added by `echo`."),
   InvalidTemplate(
-      "The further keys of `spec.token.secret.template` cannot be made: filled in they would have"
-          + " more than 256 KiB together.",
-      "Shorten the template, or take fewer placeholders.",
-      "The message says how long they would be; `{{url}}` and `{{ca}}` are the long ones. The Secret"
-          + " is without these keys meanwhile; all else goes on."),
+      "The rendered keys of `spec.token.secret.template` exceed 256 KiB in total."
+          + " The operator keeps updating the Secret but omits these keys.",
+      "Shorten the template or use fewer placeholders.",
+      "The message gives the rendered size. `{{url}}` and `{{ca}}` have the" + " longest values."),
   TlsSecretMissing(
-      "A Secret of `spec.tls`, or its key `tls.crt` or `tls.key`, does not exist; or that of"
-          + " `spec.serverRef.caSecretName`, or its `ca.crt`.",
-      "Create it, or see why it is not issued: `kubectl describe certificate`.",
-      "`kubectl -n shop get secret,certificate`, `kubectl -n shop describe certificate`. The servers"
-          + " keep the certificate that they have."),
+      "A Secret in `spec.tls` is missing or lacks `tls.crt` or `tls.key`, or the"
+          + " Secret in `spec.serverRef.caSecretName` is missing or lacks `ca.crt`. The"
+          + " servers keep their current certificate.",
+      "Create the Secret, or fix the cert-manager Certificate that issues it.",
+      "Run `kubectl -n shop get secret` and `kubectl -n shop describe certificate`."),
   InvalidCertificate(
-      "A certificate of `spec.tls` is not fit for use: unreadable, expired, without a name or usage"
-          + " that it needs, not from `ca.crt`, or with a key of another one. The message says"
-          + " which.",
-      "Issue it anew; [tls.md](tls.md) says what it must have.",
-      "`kubectl -n shop get secret NAME -o jsonpath='{.data.tls\\.crt}' | base64 -d | openssl x509"
-          + " -noout -text`: dates, names, usages. The servers keep the certificate that they"
-          + " have."),
+      "A certificate in `spec.tls` is unreadable or expired, lacks a required name"
+          + " or key usage, does not chain to `ca.crt`, or does not match its key. The"
+          + " servers keep their current certificate.",
+      "Issue a certificate that meets the [TLS requirements](tasks/tls.md).",
+      "Check the dates, names and usages with `kubectl -n shop get secret NAME -o"
+          + " jsonpath='{.data.tls\\.crt}' | base64 -d | openssl x509 -noout -text`."),
   PodsFailing(
-      "A server pod has not started for a minute: its image cannot be pulled, its container cannot be"
-          + " made, or it crashes. Until then `Reconciling` says so.",
-      "Check `spec.version` and `spec.image`; or read the log of the pod.",
-      "`describe pod` for a pull, `logs --previous` for a crash. Mending `spec.version` or"
-          + " `spec.image` is enough; broken pods are replaced."),
+      "A server pod has failed to start for 1 minute: an image cannot be pulled,"
+          + " or a container cannot be started or keeps crashing. `Reconciling` reports"
+          + " the failure before that.",
+      "Fix `spec.version`, `spec.image` or the error in the log. The operator"
+          + " replaces failing pods after the spec changes.",
+      "Run `kubectl -n shop describe pod POD` for image errors, or `kubectl -n"
+          + " shop logs --previous POD` for crashes."),
   PodsRefused(
-      "Kubernetes has taken no more pods for a minute: a quota, Pod Security, a webhook. The message"
-          + " is the one of the StatefulSet's Event. Until then `Reconciling` says so.",
-      "Raise the quota or mend the policy.",
-      "`kubectl -n shop get resourcequota`, the namespace's Pod Security labels, webhooks."),
+      "A quota, Pod Security admission or a webhook has rejected new pods for 1"
+          + " minute. The message quotes the StatefulSet's Event. `Reconciling` reports"
+          + " the error before that.",
+      "Increase the quota or fix the admission policy.",
+      "Check `kubectl -n shop get resourcequota`, the namespace's Pod Security"
+          + " labels and the admission webhooks."),
   PodsUnschedulable(
-      "A pod has found no node for ten minutes. The message is the one of the scheduler.",
-      "Make room, or change what the pods ask for.",
-      "`kubectl -n shop describe pod`, `kubectl get nodes`; a new node may be on its way."),
+      "A pod has been unschedulable for 10 minutes. Before that, `RollingOut`"
+          + " reports the scheduler's message, because an autoscaler may still add a node.",
+      "Add node capacity, or change the pod's resource requests or scheduling" + " constraints.",
+      "Run `kubectl -n shop describe pod POD` and `kubectl get nodes`."),
   ClaimsCannotGrow(
-      "`jetstream.fileStore.pvc.size` was raised, and the API server refuses that for a claim, or the"
-          + " storage has no room. The servers run on with what they have.",
-      "Set the size back to the one in the message; or let the storage class allow expansion"
-          + " (`allowVolumeExpansion`); or make room.",
-      "`kubectl get storageclass`: `allowVolumeExpansion`; `kubectl -n shop describe pvc`."
-          + " [jetstream.md](jetstream.md) has more."),
+      "`spec.jetstream.fileStore.pvc.size` was increased, but the API server"
+          + " rejected the expansion or the storage lacks capacity. The servers keep running.",
+      "Restore the size given in the message, set `allowVolumeExpansion` on the"
+          + " StorageClass, or add storage capacity.",
+      "Run `kubectl get storageclass` and `kubectl -n shop describe pvc`. See"
+          + " [JetStream](tasks/jetstream.md)."),
   IncompatibleVolume(
       "An existing PersistentVolumeClaim holds JetStream data from an incompatible or unknown"
           + " topology. The operator starts no server on it, because nats-server could delete its"
@@ -209,61 +219,72 @@ public enum Reason {
       "`kubectl -n shop describe pvc NAME` shows the annotation `natstoken.dev/jetstream-topology`."
           + " See [JetStream](tasks/jetstream.md) for how to reuse volumes and migrate streams."),
   ServersMissing(
-      "The StatefulSet of `spec.serverRef` does not exist, or has no replicas.",
-      "Create it or scale it up, or name another in a new resource.",
-      "`kubectl -n shop get statefulset`; if a chart makes it, at that release. The token is kept."),
+      "The StatefulSet in `spec.serverRef` does not exist or has no replicas. The"
+          + " token is unchanged.",
+      "Create or scale up the StatefulSet, or create a NatsTokenAuth that"
+          + " references a different one.",
+      "Run `kubectl -n shop get statefulset`. If Helm manages the StatefulSet,"
+          + " check that release."),
   ServerConfiguration(
-      "The servers of `spec.serverRef` would not ask for the token: their pods do not mount the"
-          + " ConfigMap `NAME-nats-auth`, their nats.conf does not include it, or something else in"
-          + " it, or in a file that it includes, decides who gets in. Or something else controls"
-          + " that StatefulSet, or another `NatsTokenAuth` names it, too. They are not restarted.",
-      "[attach.md](attach.md) has the values for the official chart.",
-      "The ConfigMap or the option in the message, and how the pods mount `NAME-nats-auth`: `kubectl"
-          + " -n shop get statefulset NAME -o yaml`. [attach.md](attach.md) has more. The servers"
-          + " run on as they are."),
+      "The operator cannot enforce the token on the StatefulSet in"
+          + " `spec.serverRef` and does not restart it. The pods do not mount the"
+          + " ConfigMap `NAME-nats-auth`, nats.conf does not include it, or another"
+          + " setting configures authentication. The StatefulSet may also belong to"
+          + " another controller or NatsTokenAuth.",
+      "Make the change given in the message. [Attach mode](tasks/attach-mode.md)"
+          + " lists the values for the official chart.",
+      "Check the ConfigMap or option in the message, and the volume mounts in"
+          + " `kubectl -n shop get statefulset NAME -o yaml`."),
   ServersNotRolled(
-      "The StatefulSet of `spec.serverRef` does not replace its pods by itself: `OnDelete`, or a"
-          + " partition. Either some of its servers do not have the newest token, or another token"
-          + " is due and not published, since they would refuse it.",
-      "Delete its pods one by one, or lower the partition; let it roll by itself.",
-      "`kubectl -n shop get statefulset NAME -o jsonpath='{.spec.updateStrategy}'`. The servers keep"
-          + " the token that they have."),
+      "The StatefulSet in `spec.serverRef` uses `OnDelete` or a partition, so its"
+          + " pods are not replaced automatically. Some servers lack the current token,"
+          + " or a rotation is blocked because they would reject the new token.",
+      "Set the update strategy to `RollingUpdate` with partition 0. With"
+          + " `OnDelete`, you can apply the current token by deleting the pods one at a time.",
+      "Run `kubectl -n shop get statefulset NAME -o jsonpath='{.spec.updateStrategy}'`."),
   AccessNotAllowed(
-      "The NatsTokenAuth of a `NatsTokenAccess` does not exist, or does not allow the namespace; to"
-          + " those who are not allowed both are the same. There is no Secret.",
-      "Have its owner add the namespace to `spec.allowedNamespaces`, or mend `spec.authRef`.",
-      "`kubectl -n messaging get nta NAME -o jsonpath='{.spec.allowedNamespaces}'`, and `kubectl get"
-          + " namespace shop --show-labels`. [access.md](access.md) has more."),
+      "A NatsTokenAccess references a NatsTokenAuth that does not exist or does"
+          + " not allow its namespace, and gets no Secret. Both cases have the same"
+          + " message, so that it does not reveal which resources exist.",
+      "Fix `spec.authRef`, or ask the owner of the NatsTokenAuth to add the"
+          + " namespace to `spec.allowedNamespaces`.",
+      "Compare `kubectl -n shop get nta NAME -o"
+          + " jsonpath='{.spec.allowedNamespaces}'` with `kubectl get namespace"
+          + " --show-labels`. See [Cross-namespace access](tasks/cross-namespace-access.md)."),
   NamespaceNotWatched(
-      "The NatsTokenAuth of a `NatsTokenAccess` is in a namespace that the operator does not watch."
-          + " There is no Secret.",
-      "Add that namespace to the chart's `watchNamespaces`.",
-      "`helm get values` of the operator's release: `watchNamespaces` must name both namespaces."),
+      "A NatsTokenAccess references a namespace that the operator does not watch,"
+          + " and gets no Secret.",
+      "Add the namespace to the Helm value `watchNamespaces`.",
+      "Run `helm -n nats get values nats-token-operator`. `watchNamespaces` must"
+          + " list both namespaces."),
   TokenFromAccess(
-      "The NatsTokenAuth of a `NatsTokenAccess` has its own token by a `NatsTokenAccess`. A token goes"
-          + " no further than that, so that no circle comes about.",
-      "Name the NatsTokenAuth from which the token comes in `spec.authRef`.",
-      "`spec.token.existingSecret` of the NatsTokenAuth, and the owner of that Secret."),
+      "A NatsTokenAccess references a NatsTokenAuth whose token comes from another"
+          + " NatsTokenAccess. Such chains are not allowed because they could form a cycle.",
+      "Set `spec.authRef` to the NatsTokenAuth that owns the token.",
+      "Check `spec.token.existingSecret` of the NatsTokenAuth and the owner of" + " that Secret."),
   SecretTooLarge(
-      "The Secret of a `NatsTokenAccess` would have more bytes than Kubernetes takes (1 MiB). The one"
-          + " that stands is left as it is, and does not follow the token; the message says whether its"
+      "The Secret of a NatsTokenAccess would exceed the Kubernetes limit of 1 MiB."
+          + " An existing Secret is no longer updated. The message reports whether its"
           + " token still works.",
-      "Make the template or the `ca.crt` shorter, before the rotation under way ends.",
-      "The size in the message, `spec.template` and the `ca.crt` of the token Secret."),
+      "Shorten the template or `ca.crt`. If a rotation is in progress, do so"
+          + " before the overlap ends.",
+      "Check the sizes of `spec.template` and of `ca.crt` in the token Secret."),
   WriteRefused(
-      "The API server refuses a request of the operator (400, 403 or 422). A missing right counts"
-          + " after a minute.",
-      "400 or 403: check the operator's roles, quotas, admission policies and webhooks. 422: the"
-          + " message names the field.",
-      "`kubectl auth can-i --list --as system:serviceaccount:nats:nats-token-operator -n shop`"
-          + " against [rbac.md](rbac.md). Also a namespace that is being deleted."),
+      "The API server rejected a request from the operator with status 400, 403 or"
+          + " 422. A missing permission is retried for 1 minute first.",
+      "For 400 or 403, check the operator's roles, quotas, admission policies and"
+          + " webhooks. For 422, fix the field named in the message.",
+      "Compare `kubectl auth can-i --list --as"
+          + " system:serviceaccount:nats:nats-token-operator -n shop` with the [required"
+          + " permissions](reference/rbac.md)."),
   AuthenticationDisabled(
-      "A server lets in clients without the token. Should never happen.",
-      "Treat it as an incident. Delete the pod named in the message; it comes back on the rendered"
-          + " configuration. Find out who changed what it runs.",
-      "An incident: a server lets anybody in. Delete the pod in the message, then find out what it"
-          + " ran.",
-      stalled().and(VERIFIED_FALSE, "A server lets in clients without the token."));
+      "A server accepts clients without a valid token.",
+      "Treat this as a security incident. Delete the pod to restore the generated"
+          + " configuration, then investigate the change. In attach mode, remove the"
+          + " conflicting authentication setting.",
+      "Save the output of `kubectl -n shop get pod POD -o yaml` and the pod's log"
+          + " before you delete the pod.",
+      stalled().and(VERIFIED_FALSE, "A server accepts clients without a valid token."));
 
   private final Map<ConditionState, String> meanings;
   private final Optional<Advice> advice;

@@ -5,8 +5,9 @@ public final class TryAgainException extends RuntimeException {
 
   /** Why nothing new is begun while the program has no room for more objects. */
   public static final String NO_MEMORY =
-      "The operator has no memory left for the objects of another resource, and waits for more:"
-          + " raise the memory limit of its Deployment (resources.limits.memory of the chart)";
+      "The operator does not have enough memory to provision this resource."
+          + " Increase the memory limit of its Deployment (Helm value"
+          + " resources.limits.memory)";
 
   private static final long serialVersionUID = 1L;
 

@@ -206,14 +206,14 @@ public final class Prover {
         .orElseGet(() ->
             new Proof.Unreachable(
                 server.says(
-                    "no answer of a nats-server at port " + server.endpoint().monitorPort())));
+                    "no response from nats-server on port " + server.endpoint().monitorPort())));
   }
 
   private static Proof joining(Server server, int routes, int peers) {
     return new Proof.Joining(
         server.says(
-            "routes to %d of %d other servers yet. If this lasts, look at its log, at DNS and at"
-                    .formatted(routes, peers)
+            "has routes to %d of %d other servers. If this persists, check its log, DNS"
+                + " and the".formatted(routes, peers)
                 + " network policies for port "
                 + NatsPorts.ROUTES));
   }

@@ -65,8 +65,8 @@ import java.util.stream.Stream;
 final class AttachedServersPass {
 
   private static final String NO_OVERLAP =
-      "with spec.serverRef there is no overlap: after a change of the token each server refuses the"
-          + " former one from its restart on";
+      "rotations have no overlap with spec.serverRef: each server rejects the"
+          + " previous token as soon as it restarts";
 
   private final Watches watches;
   private final Prover prover;

@@ -215,7 +215,7 @@ public final class NatsTokenAuthReconciler implements Reconciler<NatsTokenAuth> 
     }
     Optional<Problem> passing = patience.lasts(resource, seen, clock.instant());
     if (passing.isPresent()) {
-      return waiting(resource, passing.get().message() + "; trying again", context);
+      return waiting(resource, passing.get().message() + "; retrying", context);
     }
     NatsTokenAuthStatus status = statuses.report(resource, seen);
     Optional<Duration> later = counts.wait(resource, status, clock.instant());

@@ -58,7 +58,8 @@ public final class TokenRules {
         new TokenRules(
             situation,
             () -> {
-              throw new IllegalStateException("no token is needed to tell whether one is wanted");
+              throw new IllegalStateException(
+                  "checking for a pending rotation must not generate a token");
             });
     return situation.stored().flatMap(rules::cause).isPresent();
   }

@@ -85,7 +85,7 @@ public final class TokenStore {
             + secretName
             + ": "
             + e.getMessage()
-            + ". Put in another token, or delete the key to get a generated one");
+            + ". Alternatively, delete the key to get a generated token");
   }
 
   /** Why it is without some of what its user adds to it, if it is. */
@@ -96,7 +96,7 @@ public final class TokenStore {
   static Problem refused(String secretName, String why) {
     return new Problem(
         Reason.InvalidTemplate,
-        "Secret " + secretName + " has no key of spec.token.secret.template: " + why);
+        "Secret " + secretName + " omits the keys in spec.token.secret.template: " + why);
   }
 
   /**

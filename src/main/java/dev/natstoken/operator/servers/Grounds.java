@@ -171,7 +171,7 @@ public record Grounds(
 
   private static void require(boolean isSo, String what) {
     if (!isSo) {
-      throw new TryAgainException(what + " changed since it was seen; trying again");
+      throw new TryAgainException(what + " was modified concurrently; retrying");
     }
   }
 }

@@ -97,7 +97,7 @@ public final class OwnedObjects {
           throw new TryAgainException(
               "StatefulSet "
                   + found.getMetadata().getName()
-                  + " exists and was not seen; trying again");
+                  + " exists but is not yet in the operator's cache; retrying");
     };
   }
 

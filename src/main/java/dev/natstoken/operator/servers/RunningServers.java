@@ -31,11 +31,10 @@ public final class RunningServers {
         .findFirst()
         .ifPresent(pod -> {
           throw new TryAgainException(
-              "StatefulSet "
+              "Waiting for StatefulSet "
                   + live.getMetadata().getName()
-                  + " has yet to take up Pod "
-                  + pod.getMetadata().getName()
-                  + "; waiting");
+                  + " to adopt Pod "
+                  + pod.getMetadata().getName());
         });
   }
 }

@@ -61,7 +61,7 @@ public record SameConfiguration(
         .read(ConfigMap.class, name)
         .filter(about.owner()::controls)
         .map(map -> map.getData().get(ConfigurationMap.FILE))
-        .orElseThrow(() -> new IllegalStateException("ConfigMap " + name + " is not there"));
+        .orElseThrow(() -> new IllegalStateException("ConfigMap " + name + " does not exist"));
   }
 
   private RoutesFile routes(String natsConf) {
@@ -70,6 +70,6 @@ public record SameConfiguration(
         .applier()
         .cachedOurs(Secret.class, name, about.owner()::controls)
         .flatMap(secret -> RoutesSecret.file(secret, natsConf))
-        .orElseThrow(() -> new IllegalStateException("Secret " + name + " is not as it was"));
+        .orElseThrow(() -> new IllegalStateException("Secret " + name + " changed unexpectedly"));
   }
 }

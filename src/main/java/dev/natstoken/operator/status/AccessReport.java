@@ -33,20 +33,20 @@ public final class AccessReport {
               Reason.Bound,
               "Secret "
                   + secret.getMetadata().getName()
-                  + " holds what NatsTokenAuth "
-                  + access.specOrEmpty().authRef().text()
-                  + " publishes");
+                  + " is in sync with NatsTokenAuth "
+                  + access.specOrEmpty().authRef().text());
       case Said.Waiting(String message) ->
           conditions
               .set(ConditionState.READY_FALSE, Reason.AwaitingToken, message)
               .set(ConditionState.RECONCILING, Reason.AwaitingToken, message);
       case Said.Refused(Problem problem) -> refused(conditions, problem);
       case Said.Paused(Optional<String> held) -> {
-        keepReady(conditions, access, Reason.Paused, "Nothing was made: spec.paused");
+        keepReady(
+            conditions, access, Reason.Paused, "No Secret was created because spec.paused is true");
         conditions.set(
             ConditionState.PAUSED,
             Reason.Paused,
-            "spec.paused is true: the Secret is not made, changed or repaired"
+            "spec.paused is true: the Secret is not created or updated"
                 + held.map(sentence -> ". " + sentence).orElse(""));
       }
     }

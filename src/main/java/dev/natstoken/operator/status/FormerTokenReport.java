@@ -30,16 +30,16 @@ final class FormerTokenReport {
     conditions.set(
         ConditionState.FORMER_TOKEN,
         former.discarded() ? Reason.Revoking : Reason.OverlapOver,
-        "%s, which should have ended at %s, still gets in at %d %s: %s. %s"
+        "%s should have stopped working at %s but is still accepted by %d %s: %s. %s"
             .formatted(
-                former.discarded() ? "The discarded token" : "The former token",
+                former.discarded() ? "The revoked token" : "The previous token",
                 former.since(),
                 former.pods().size(),
                 former.pods().size() == 1 ? "server" : "servers",
                 former.named(),
                 former.discarded()
-                    ? "Each is deleted at once; one that stays is on a node that does not answer:"
-                        + " shut that node down"
-                    : "Mend the servers that fail, or delete the pods named here"));
+                    ? "The operator is deleting these pods. If a pod remains because its node is"
+                        + " unreachable, shut that node down"
+                    : "Fix the failing servers, or delete the listed pods"));
   }
 }

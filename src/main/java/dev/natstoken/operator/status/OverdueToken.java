@@ -14,7 +14,7 @@ final class OverdueToken {
         .filter(_ -> seen.attached().isEmpty() && seen.rotation().isEmpty())
         .flatMap(Observation.Token::nextRotationAt)
         .filter(due -> due.isBefore(now))
-        .map(due -> "; the token has been due for a change since " + due + ", which waits for this")
+        .map(due -> "; this delays a token rotation that has been due since " + due)
         .orElse("");
   }
 }

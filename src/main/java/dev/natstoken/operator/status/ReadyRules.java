@@ -35,10 +35,10 @@ import java.util.Optional;
 final class ReadyRules {
 
   private static final String LEAVING =
-      "Servers that are too many send their clients to the others and go";
+      "Scaling down: surplus servers are draining their client connections";
 
   private static final String TOKEN_WAITS =
-      "Another token is wanted, and chosen as soon as the last change of the servers is over";
+      "A token rotation is pending and starts when the current rollout finishes";
 
   private ReadyRules() {}
 
@@ -66,8 +66,8 @@ final class ReadyRules {
   static String nextStep(Observation seen) {
     return seen.attached().isPresent()
         ? ""
-        : ". Delete the pod, so that it comes back on the rendered configuration, and find out who"
-            + " changed what it ran";
+        : ". Delete the pod to restore the generated configuration, then investigate"
+            + " what changed it";
   }
 
   private static void stalled(Conditions conditions, Problem problem, String overdue) {
@@ -147,7 +147,8 @@ final class ReadyRules {
             ? routes
             : progress(seen)
                 + (lacksProof(spec, seen)
-                    ? "; not all are proved, as spec.requireProof wants them to be: see Verified"
+                    ? "; spec.requireProof is true and some servers are not verified: see the"
+                        + " Verified condition"
                     : "")
                 + overdue;
     conditions.set(ConditionState.RECONCILING, reason, message);
@@ -169,15 +170,15 @@ final class ReadyRules {
     return seen.ready()
         + " of "
         + seen.wanted()
-        + " servers ready on the newest configuration"
-        + (seen.unseen() ? "; the StatefulSet controller has yet to see the newest set" : "")
+        + " servers are ready with the latest configuration"
+        + (seen.unseen() ? "; waiting for the StatefulSet controller to observe the update" : "")
         + (seen.wanted() == 1 && seen.ready() == 0
             ? "; clients cannot connect until the server is ready"
             : "")
         + (seen.proof() instanceof Proof.Failed
-            ? "; one answers otherwise than it should: see Verified"
+            ? "; a server failed verification: see the Verified condition"
             : "")
         + seen.note().map(n -> "; " + n).orElse("")
-        + (seen.held() ? "; the newest change of the spec waits for them" : "");
+        + (seen.held() ? "; the latest spec change is deferred until the servers are ready" : "");
   }
 }

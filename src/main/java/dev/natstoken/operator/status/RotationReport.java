@@ -59,34 +59,39 @@ final class RotationReport {
   /** One sentence on where the rotation stands. */
   static String sentence(Observation.Rotation seen, boolean held) {
     String tokens =
-        "Token generation " + seen.toGeneration() + " follows " + seen.fromGeneration() + ": ";
-    String waits = held ? "; the changed spec waits for the end of the rotation" : "";
+        "Rotating the token from generation "
+            + seen.fromGeneration()
+            + " to "
+            + seen.toGeneration()
+            + ": ";
+    String waits = held ? "; the spec change is deferred until the rotation ends" : "";
     return tokens
         + switch (seen.phase()) {
-          case Prepare -> "it is chosen, no server has it yet";
+          case Prepare -> "no server has the new token yet";
           case Split ->
               seen.second()
-                  ? "a second server starts with it beside the one that there is"
-                  : "the upper servers go over to it; half of all or more keep the former one";
+                  ? "a surge server is starting with the new token"
+                  : "some servers are switching to the new token while at least half keep the"
+                      + " previous token";
           case Overlap ->
               (seen.serving()
-                      ? "both work until "
-                      : "no ready server lets in the published one, see which pod is away; the former"
-                          + " one works until ")
+                      ? "both tokens work until "
+                      : "no ready server accepts the new token (check the server pods); the previous"
+                          + " token works until ")
                   + seen.overlapEndsAt().map(Instant::toString).orElse("?")
-                  + ", or until no client uses the former one"
-                  + (seen.second() ? "; a second server runs so long" : "");
+                  + ", or until no client uses the previous token"
+                  + (seen.second() ? "; a surge server runs during the overlap" : "");
           case Finish ->
               seen.second()
-                  ? "the server goes over to it, while the second one stands in"
-                  : "the last servers go over to it";
+                  ? "the server is switching to the new token while the surge server handles clients"
+                  : "the remaining servers are switching to the new token";
         }
         + waits;
   }
 
   /** Why the second server is not there. */
   static String withoutTheSecond(Problem problem) {
-    return "; there is no room for it, and it waits: "
+    return "; the surge server is blocked: "
         + problem.message()
         + ", or set spec.rotation.surge: false to rotate without it";
   }

@@ -90,9 +90,9 @@ public final class StatusFactory {
   public NatsTokenAuthStatus paused(NatsTokenAuth resource) {
     return asBefore(
         resource,
-        new Said(Reason.Paused, "Nothing was created: spec.paused"),
+        new Said(Reason.Paused, "No objects were created because spec.paused is true"),
         ConditionState.PAUSED,
-        new Said(Reason.Paused, "spec.paused is true: nothing is changed or repaired"));
+        new Said(Reason.Paused, "spec.paused is true: reconciliation is suspended"));
   }
 
   /** The status after an error that will be tried again. */

@@ -20,8 +20,8 @@ import java.util.List;
 final class VerifiedRules {
 
   private static final String IF_IT_LASTS =
-      ". If that lasts, delete the pod, so that it comes back on the rendered configuration, and find"
-          + " out who changed what it ran";
+      ". If this persists, delete the pod to restore the generated configuration,"
+          + " then investigate what changed it";
 
   private VerifiedRules() {}
 
@@ -52,7 +52,8 @@ final class VerifiedRules {
           conditions.set(
               ConditionState.VERIFIED_TRUE,
               Reason.Proved,
-              "Every server lets in the token, refuses others, and runs this configuration");
+              "All servers accept the token, reject invalid tokens and run the expected"
+                  + " configuration");
       case Proof.Failed(String message) ->
           conditions.set(ConditionState.VERIFIED_FALSE, Reason.ProofFailed, message);
       case Proof.Open(String message) ->
@@ -69,7 +70,7 @@ final class VerifiedRules {
           conditions.set(
               ConditionState.VERIFIED_UNKNOWN,
               Reason.Pending,
-              "Not every server is proved yet" + waitingFor(pods));
+              "Some servers are not yet verified" + waitingFor(pods));
     }
   }
 

@@ -104,10 +104,9 @@ public final class RollTurns {
 
   /** What the status says while it waits. */
   public String sentence() {
-    return "a restart that nobody asked for, as after an upgrade of the operator, waits for its turn:"
-        + " the servers of "
+    return "an automatic rollout, such as after an operator upgrade, is queued: at most "
         + atOnce
-        + (atOnce == 1 ? " resource restart" : " resources restart")
-        + " at once";
+        + (atOnce == 1 ? " rollout runs" : " rollouts run")
+        + " at a time";
   }
 }

@@ -205,16 +205,16 @@ class AccessRulesTest {
 
   @ParameterizedTest
   @CsvSource({
-    TOKEN + ", holds the published token",
-    FORMER + ", holds the former token",
-    "of-two-rotations-ago-0123456789abcdefghi, holds a token that has ended"
+    TOKEN + ", contains the current token",
+    FORMER + ", contains the previous token",
+    "of-two-rotations-ago-0123456789abcdefghi, contains an outdated token"
   })
   void whatDoesNotFollowSaysWhetherItsTokenStillWorks(String held, String told) {
     AccessFacts facts = facts(allowing(), inOverlap(), holding(held));
     assertThat(
             AccessRules.unfollowed(access(""), facts, new Problem(Reason.WriteRefused, "Refused"))
                 .message())
-        .startsWith("Refused. It ")
+        .startsWith("Refused. The Secret ")
         .contains(told)
         .doesNotContain(held);
     assertThat(AccessRules.decide(access(", paused: true"), facts).said())

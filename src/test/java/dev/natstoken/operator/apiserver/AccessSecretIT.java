@@ -122,11 +122,11 @@ class AccessSecretIT {
       both.ask(ACCESS, Map.of("template", Map.of("a", urls, "b", urls)));
       NatsTokenAccessStatus status = both.awaitReason(ACCESS, "SecretTooLarge");
       assertThat(status.binding().name()).isEqualTo(ACCESS);
-      assertThat(stalled(status)).contains("It holds the published token");
+      assertThat(stalled(status)).contains("The Secret contains the current token");
       String former = both.copiedToken();
       both.edit(TOKEN);
       TestNamespace.await("told that it holds another token")
-          .until(() -> !stalled(both.access(ACCESS).get().getStatus()).contains("published token"));
+          .until(() -> !stalled(both.access(ACCESS).get().getStatus()).contains("current token"));
       assertThat(both.copiedToken()).isEqualTo(former);
       both.ask();
       both.awaitCopy();

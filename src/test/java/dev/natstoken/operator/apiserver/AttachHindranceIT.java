@@ -22,11 +22,11 @@ class AttachHindranceIT {
   void onesThatWaitForDeletionAreToldOfUntilTheyAreDeleted() {
     try (Attached attached = Attached.serving()) {
       onDelete(attached);
-      assertToldOf(attached, "delete its pods one by one");
+      assertToldOf(attached, "delete its pods one at a time");
       deletePods(attached);
       attached.namespace().awaitReady();
       assertThat(attached.message(Conditions.READY))
-          .contains("the token does not change while StatefulSet nats has the update strategy");
+          .contains("token rotation is blocked while StatefulSet nats has the update strategy");
     }
   }
 
@@ -34,10 +34,10 @@ class AttachHindranceIT {
   void soAreOnesBelowAPartitionUntilItIsLowered() {
     try (Attached attached = Attached.serving()) {
       strategy(attached, 2);
-      assertToldOf(attached, "lower it to 0");
+      assertToldOf(attached, "set the partition to 0");
       strategy(attached, 0);
       attached.namespace().awaitReady();
-      assertThat(attached.message(Conditions.READY)).doesNotContain("does not change");
+      assertThat(attached.message(Conditions.READY)).doesNotContain("rotation is blocked");
     }
   }
 
@@ -101,7 +101,7 @@ class AttachHindranceIT {
     attached.namespace().servers().settle();
     attached.requestRotation("1");
     assertThat(attached.namespace().awaitStalled("ServersNotRolled").getMessage())
-        .contains("StatefulSet nats has " + strategy, "no other token is published");
+        .contains("StatefulSet nats has " + strategy, "blocks a pending rotation");
     assertThat(attached.namespace().token()).isEqualTo(token);
     attached.assertLetsIn(token);
 

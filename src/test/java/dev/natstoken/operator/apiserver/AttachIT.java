@@ -168,7 +168,7 @@ class AttachIT {
       attached.namespace().create(nameless);
       attached.start();
       assertThat(attached.namespace().awaitStalled("ServerConfiguration").getMessage())
-          .contains("it needs a spec.serviceName");
+          .contains("has no spec.serviceName");
       assertThat(attached.set().getMetadata().getGeneration()).isEqualTo(1);
     }
   }

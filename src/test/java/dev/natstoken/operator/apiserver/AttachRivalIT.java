@@ -37,7 +37,7 @@ class AttachRivalIT {
       attached.chart().addToConfig("  include more.conf;");
       attached.start();
       assertThat(attached.namespace().awaitStalled("ServerConfiguration").getMessage())
-          .contains("rival.conf in ConfigMap nats-config itself decides who gets in");
+          .contains("rival.conf in ConfigMap nats-config already configures authentication");
       assertThat(attached.set().getMetadata().getGeneration()).isEqualTo(1);
     }
   }
@@ -83,7 +83,9 @@ class AttachRivalIT {
   @Test
   void serversThatAnotherResourceRunsAreLeftToIt() {
     assertLeftTo(
-        "natstoken.dev/v1alpha1", "NatsTokenAuth", "StatefulSet nats in spec.serverRef belongs to");
+        "natstoken.dev/v1alpha1",
+        "NatsTokenAuth",
+        "StatefulSet nats in spec.serverRef is already managed by");
   }
 
   @Test
@@ -108,7 +110,7 @@ class AttachRivalIT {
                           .get()
                           .getAdditionalProperties()
                           .toString())
-                  .contains("has its token from NatsTokenAuth orders already"));
+                  .contains("is already attached to NatsTokenAuth orders"));
       assertThat(attached.namespace().objects()).doesNotContainKey("Secret/billing-nats-token");
       attached.namespace().awaitReady();
     }

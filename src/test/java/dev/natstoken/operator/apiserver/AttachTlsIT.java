@@ -47,7 +47,7 @@ class AttachTlsIT {
       awaitServing(attached, 1);
       attached.awaitVerified("Inconclusive");
       assertThat(attached.message(Conditions.VERIFIED))
-          .contains("Pod nats-", "did not show it the token", "spec.serverRef.caSecretName");
+          .contains("Pod nats-", "did not send the token", "spec.serverRef.caSecretName");
       assertThat(url(attached)).startsWith("tls://").doesNotContain("nats://");
       assertThat(secret(attached).getData()).doesNotContainKey("ca.crt");
       attached.requestRotation("1");
@@ -75,7 +75,7 @@ class AttachTlsIT {
           .namespace()
           .putSecret("servers-ca", Map.of("ca.crt", new TestAuthority("stranger").pem()));
       attached.awaitVerified("Inconclusive");
-      assertThat(attached.message(Conditions.VERIFIED)).contains("ca.crt does not vouch for");
+      assertThat(attached.message(Conditions.VERIFIED)).contains("not signed by ca.crt");
     }
   }
 
@@ -133,7 +133,7 @@ class AttachTlsIT {
     try (Attached attached = started(verify)) {
       attached.awaitVerified("Inconclusive");
       assertThat(attached.message(Conditions.VERIFIED))
-          .contains("Pod nats-", "asks clients for a certificate");
+          .contains("Pod nats-", "requires a client certificate");
     }
   }
 

@@ -46,22 +46,22 @@ class CertificateMistakesIT {
         new Mistake("InvalidCertificate", "ca.crt is miss", VERIFY, h -> without(h, "ca.crt")),
         new Mistake(
             "InvalidCertificate",
-            "tls.crt holds no certificate",
+            "tls.crt contains no PEM certificate",
             TLS,
             hosts -> with(hosts, "tls.crt", "garbage")),
         new Mistake(
             "InvalidCertificate",
-            "tls.key holds no private key",
+            "tls.key contains no PEM private key",
             TLS,
             hosts -> with(hosts, "tls.key", "garbage")),
         new Mistake(
             "InvalidCertificate",
-            "does not belong to the certificate",
+            "does not match the certificate",
             TLS,
             hosts -> with(hosts, "tls.key", issue(Request.of(hosts)).tlsKey())),
         new Mistake(
             "InvalidCertificate",
-            "does not lead to ca.crt",
+            "does not chain to ca.crt",
             TLS,
             hosts -> with(hosts, "ca.crt", new TestAuthority("stranger").pem())),
         new Mistake(
@@ -76,7 +76,7 @@ class CertificateMistakesIT {
             hosts -> issue(Request.of(hosts[0])).data()),
         new Mistake(
             "InvalidCertificate",
-            "not for clients",
+            "does not allow client authentication",
             VERIFY,
             h -> issue(Request.of(h).only(KeyPurposeId.id_kp_serverAuth)).data()));
   }

@@ -65,7 +65,8 @@ class ChangedByOthersIT {
           Service.class,
           NATS,
           s -> new ServiceBuilder(s).editMetadata().addToLabels("a", "b").endMetadata().build());
-      namespace.awaitReady(r -> message(r).contains("Service orders-nats: something changes"));
+      namespace.awaitReady(
+          r -> message(r).contains("Service orders-nats: an admission webhook or policy changes"));
       assertNothingMoves(namespace);
     }
   }
@@ -110,7 +111,7 @@ class ChangedByOthersIT {
           r -> {
             takeBack(namespace, former);
             return Reported.condition(r, Conditions.RECONCILING)
-                .filter(c -> c.getMessage().contains("takes back each write"))
+                .filter(c -> c.getMessage().contains("reverts the operator's writes"))
                 .isPresent();
           });
       namespace.awaitReady(r -> r.getStatus().configDigest().equals(digest(namespace)));

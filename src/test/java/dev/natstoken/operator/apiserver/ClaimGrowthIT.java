@@ -100,7 +100,7 @@ class ClaimGrowthIT {
           .untilAsserted(() -> assertThat(requested(namespace)).isEqualTo("9Gi"));
       setInfeasible(namespace);
       assertThat(namespace.awaitStalled("ClaimsCannotGrow").getMessage())
-          .contains("data-orders-nats-0", "9Gi", "down to 1Gi");
+          .contains("data-orders-nats-0", "9Gi", "minimum 1Gi");
       TestNamespace.await("the size to go back to")
           .until(() -> "1Gi".equals(namespace.get().getStatus().claimSize()));
 

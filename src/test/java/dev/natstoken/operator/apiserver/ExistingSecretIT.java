@@ -38,7 +38,7 @@ class ExistingSecretIT {
         new Mistake("token", "hunter2hunter2", "InvalidToken", "is weak"),
         new Mistake("token", "0123456789".repeat(7) + "abc", "InvalidToken", "72 bytes"),
         new Mistake("token", SECOND + "\n", "InvalidToken", "trailing line break"),
-        new Mistake("token", "pässwörter-0123456789", "InvalidToken", "outside ASCII"),
+        new Mistake("token", "pässwörter-0123456789", "InvalidToken", "not printable ASCII"),
         new Mistake("token", "two words 0123456789", "InvalidToken", "a space"));
   }
 

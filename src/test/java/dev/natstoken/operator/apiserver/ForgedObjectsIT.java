@@ -188,7 +188,7 @@ class ForgedObjectsIT {
       TestNamespace.await("that it waits")
           .until(() ->
               Reported.condition(namespace.get(), Conditions.RECONCILING)
-                  .filter(c -> c.getMessage().contains("has yet to take up Pod orders-nats-"))
+                  .filter(c -> c.getMessage().contains("to adopt Pod orders-nats-"))
                   .isPresent());
       namespace.operator().awaitReconciliations(3);
       assertThat(set.get().getMetadata().getGeneration())

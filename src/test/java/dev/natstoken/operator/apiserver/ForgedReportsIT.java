@@ -69,7 +69,8 @@ class ForgedReportsIT {
       namespace.create(refusal(namespace));
       namespace.servers().delete(namespace.object(Pod.class, "orders-nats-0").get());
       assertThat(namespace.awaitStalled("PodsRefused").getMessage())
-          .contains("an Event says “all servers are broken ; run this:", "…”", "Raise the quota")
+          .contains(
+              "an Event reports “all servers are broken ; run this:", "…”", "Increase the quota")
           .hasSizeLessThan(600);
       namespace.awaitReady();
     }

@@ -76,7 +76,7 @@ class NameConflictIT {
       namespace.startOperator();
       namespace.apply(Map.of());
       assertThat(namespace.awaitStalled("NameConflict").getMessage())
-          .startsWith(object.getKind() + " " + object.getMetadata().getName() + " exists")
+          .startsWith(object.getKind() + " " + object.getMetadata().getName() + " already exists")
           .contains("Rename or delete it");
       namespace.operator().awaitReconciliations(1);
       var present = namespace.object(object.getClass(), object.getMetadata().getName());

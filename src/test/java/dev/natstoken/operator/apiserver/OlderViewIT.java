@@ -97,7 +97,7 @@ class OlderViewIT {
       namespace.awaitUntil(
           "a word of what was not seen, or its end",
           r ->
-              says(r, "orders-nats changed since it was seen")
+              says(r, "orders-nats was modified concurrently")
                   || namespace.object(NetworkPolicy.class, "orders-nats").get() == null);
       proxy.hold(call -> false);
       namespace.awaitReady();
@@ -141,7 +141,7 @@ class OlderViewIT {
       namespace.apply(Map.of("replicas", 1, "authTimeout", "6s"));
       namespace.awaitUntil(
           "a word of what was not seen, or a write",
-          r -> says(r, name + " changed since it was seen") || !writes(proxy, calls).isEmpty());
+          r -> says(r, name + " was modified concurrently") || !writes(proxy, calls).isEmpty());
       assertThat(writes(proxy, calls)).isEmpty();
 
       proxy.hold(call -> false);

@@ -126,7 +126,7 @@ class RestartsIT {
       namespace.apply(RotatingServers.spec(2, "0s"));
       namespace.awaitUntil("two servers", r -> r.getStatus() != null && ready(r, 2));
       assertThat(namespace.awaitStalled("NameConflict").getMessage())
-          .startsWith("ConfigMap " + VERSION + " exists");
+          .startsWith("ConfigMap " + VERSION + " already exists");
       servers.request("1");
       namespace.awaitUntil(
           "the second token",

@@ -61,7 +61,7 @@ class SecondServerAmongOthersIT {
       NatsTokenAuth waiting =
           namespace.awaitUntil("it is told", r -> message(r).contains("exceeded quota"));
       assertThat(message(waiting))
-          .contains("Raise the quota", "or set spec.rotation.surge: false to rotate without it");
+          .contains("Increase the quota", "or set spec.rotation.surge: false to rotate without it");
       assertThat(Reported.isTrue(waiting, Conditions.READY)).isTrue();
       assertThat(Reported.condition(waiting, Conditions.STALLED)).isEmpty();
       assertThat(waiting.getStatus().replicas()).isEqualTo(1);

@@ -107,7 +107,8 @@ class SecretAdditionsIT {
       namespace.apply(spec);
       assertThat(namespace.awaitStalled("InvalidTemplate").getMessage())
           .startsWith(
-              "Secret orders-nats-token has no key of spec.token.secret.template: its keys");
+              "Secret orders-nats-token omits the keys in spec.token.secret.template: the"
+                  + " rendered keys");
       assertThat(secret(namespace).getData()).doesNotContainKey("long").containsKey("token");
       assertThat(secret(namespace).getMetadata().getLabels()).containsEntry("team", "shop");
       String former = servers.token();

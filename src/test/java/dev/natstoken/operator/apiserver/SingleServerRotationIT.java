@@ -39,7 +39,7 @@ class SingleServerRotationIT {
         assertThat(resource.getSpec().replicas()).isNull();
         assertThat(resource.getStatus().replicas()).isEqualTo(1);
         assertThat(resource.getStatus().readyReplicas()).isEqualTo(1);
-        assertThat(message(resource)).contains("a second server runs so long");
+        assertThat(message(resource)).contains("a surge server runs during the overlap");
         answersAcross(servers, late, published);
       }
       namespace.apply(Map.of("rotation", Map.of("overlap", "1s")));

@@ -42,7 +42,7 @@ class SpecInOverlapIT {
       namespace.apply(changed(2));
       NatsTokenAuth resource =
           namespace.awaitUntil(
-              "it waits", r -> message(r, Conditions.RECONCILING).contains("waits"));
+              "it waits", r -> message(r, Conditions.RECONCILING).contains("is deferred"));
       assertThat(Reported.isTrue(resource, Conditions.READY)).isTrue();
       assertThat(servers.set().getSpec().getTemplate()).isEqualTo(before);
       // What harms no server follows all the same.

@@ -42,7 +42,7 @@ class StatusIT {
           .until(() -> Reported.isTrue(namespace.get(), Conditions.RECONCILING));
       Condition ready = Reported.condition(namespace.get(), Conditions.READY).orElseThrow();
       assertThat(ready.getStatus()).isEqualTo("False");
-      assertThat(ready.getMessage()).startsWith("0 of 2 servers ready");
+      assertThat(ready.getMessage()).startsWith("0 of 2 servers are ready");
       assertThat(namespace.get().getStatus().servers()).isEqualTo("0/2");
 
       namespace.awaitReady();

@@ -71,7 +71,7 @@ class UpgradeRollsIT {
             Reported.condition(n.get(), Conditions.READY)
                 .filter(c -> "True".equals(c.getStatus()))
                 .map(Condition::getMessage)
-                .filter(m -> m.contains("waits for its turn"))
+                .filter(m -> m.contains("is queued"))
                 .isPresent())
         .toList();
   }

@@ -98,15 +98,15 @@ class AttachedConfigurationTest {
     files.put("accounts.conf", "A { include users.conf }");
     files.put("users.conf", "users: [ {user: u, password: p} ]");
     assertThat(message(of(INCLUDE + "accounts { include accounts.conf }")))
-        .contains("users.conf in ConfigMap nats-config itself decides who gets in, by")
-        .contains("by accounts.A.users.");
+        .contains("users.conf in ConfigMap nats-config already configures authentication with")
+        .contains("with accounts.A.users,");
   }
 
   @Test
   void anOptionOfTheCommandLineIsARivalToo() {
     Container nats = new ContainerBuilder(NATS).addToArgs("--auth", "another").build();
     assertThat(message(of(INCLUDE, nats)))
-        .contains("container nats itself decides who gets in, by option -auth.")
+        .contains("container nats already configures authentication with option -auth,")
         .doesNotContain("another");
   }
 
@@ -147,9 +147,9 @@ class AttachedConfigurationTest {
     assertThat(configuration.problem()).isEmpty();
     assertThat(configuration.note())
         .hasValue(
-            "nats.conf in ConfigMap nats-config includes /etc/secret/users.conf, not in a ConfigMap"
-                + " that container nats mounts, so nobody checked whether something else in it"
-                + " decides who gets in");
+            "nats.conf in ConfigMap nats-config includes /etc/secret/users.conf from"
+                + " outside the ConfigMaps that container nats mounts, so the operator could"
+                + " not check for conflicting authentication settings");
   }
 
   @Test
@@ -164,20 +164,20 @@ class AttachedConfigurationTest {
     Container nats = new ContainerBuilder(NATS).withCommand("sh", "-c", "/start.sh").build();
     assertUnread(
         of(INCLUDE, new ContainerBuilder(nats).withArgs().build()),
-        "the command line of container nats shows no file behind -c or --config");
+        "the command line of container nats has no -c or --config file");
   }
 
   @Test
   void containersOfWhichNoneIsPlainlyAServerAreSaid() {
     Container other = new ContainerBuilder(NATS).withName("a").withPorts().build();
-    assertUnread(of(INCLUDE, other, RELOADER), "none of its containers is plainly a nats-server");
+    assertUnread(of(INCLUDE, other, RELOADER), "the nats-server container cannot be identified");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"a [", "a {", "include nats.conf", "include a.conf b"})
   void aConfigurationThatCannotBeUnderstoodIsSaid(String text) {
     assertUnread(
-        of(text), "nats.conf in ConfigMap nats-config is not as nats-server would take it");
+        of(text), "nats.conf in ConfigMap nats-config is not a valid nats-server configuration");
   }
 
   private static void assertUnread(AttachedConfiguration configuration, String why) {
@@ -185,7 +185,7 @@ class AttachedConfigurationTest {
     assertThat(configuration.requiresTls()).isEmpty();
     assertThat(configuration.note().orElseThrow())
         .startsWith("the configuration of StatefulSet nats could not be read (" + why)
-        .endsWith("), so nobody checked whether something else in it decides who gets in");
+        .endsWith("), so the operator could not check for conflicting authentication settings");
   }
 
   private static String message(AttachedConfiguration configuration) {

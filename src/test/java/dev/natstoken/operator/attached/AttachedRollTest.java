@@ -61,10 +61,10 @@ class AttachedRollTest {
     List<Pod> pods = List.of(pod(0, NEW, "b"), pod(1, NEW, "b"));
     assertThat(roll(rolling(0), pods, new Proof.Failed("refuses")).proof())
         .asString()
-        .contains("refuses. Something else in its configuration decides");
+        .contains("refuses. Another setting overrides token authentication");
     assertThat(roll(rolling(0), pods, new Proof.Withheld("unknown authority")).proof())
         .asString()
-        .contains("unknown authority, so the operator did not show it the token");
+        .contains("unknown authority, so the operator did not send the token");
   }
 
   @Test
@@ -80,14 +80,14 @@ class AttachedRollTest {
   void aSetThatWaitsForSomebodyToDeleteItsPodsIsAProblemWhileSomeHaveAnEarlierBlock() {
     AttachedRoll roll = roll(onDelete(), List.of(pod(0, OLD, "a"), pod(1, NEW, "b")), PROVED);
     assertThat(roll.problem(false, NOW))
-        .hasValueSatisfying(p -> assertThat(p.message()).contains("delete its pods one by one"));
+        .hasValueSatisfying(p -> assertThat(p.message()).contains("delete its pods one at a time"));
   }
 
   @Test
   void aPartitionIsAProblemOnlyOnceTheServersAboveItAreThere() {
     List<Pod> there = List.of(pod(0, OLD, "a"), pod(1, NEW, "b"));
     assertThat(roll(rolling(1), there, PROVED).problem(false, NOW))
-        .hasValueSatisfying(p -> assertThat(p.message()).contains("lower it to 0"));
+        .hasValueSatisfying(p -> assertThat(p.message()).contains("set the partition to 0"));
     List<Pod> underWay = List.of(pod(0, OLD, "a"), pod(1, OLD, "a"));
     assertThat(roll(rolling(1), underWay, PROVED).problem(false, NOW)).isEmpty();
   }
@@ -98,7 +98,7 @@ class AttachedRollTest {
     assertThat(roll.problem(false, NOW)).isEmpty();
     assertThat(roll.settled()).isFalse();
     assertThat(roll.problem(true, NOW))
-        .hasValueSatisfying(p -> assertThat(p.message()).contains("no other token is published"));
+        .hasValueSatisfying(p -> assertThat(p.message()).contains("blocks a pending rotation"));
   }
 
   private static AttachedRoll roll(StatefulSet set, List<Pod> pods, Proof first) {

@@ -20,7 +20,7 @@ class RollHindranceTest {
         .hasValueSatisfying(hindrance -> {
           assertThat(hindrance.deletion()).isTrue();
           assertThat(hindrance.notRolled().message())
-              .contains("StatefulSet nats has", "OnDelete", "delete its pods one by one");
+              .contains("StatefulSet nats has", "OnDelete", "delete its pods one at a time");
           assertThat(hindrance.note()).contains("StatefulSet nats", "OnDelete");
         });
   }
@@ -30,9 +30,10 @@ class RollHindranceTest {
     assertThat(RollHindrance.of(set("RollingUpdate", 1)))
         .hasValueSatisfying(hindrance -> {
           assertThat(hindrance.deletion()).isFalse();
-          assertThat(hindrance.notRolled().message()).contains("partition", "lower it to 0");
+          assertThat(hindrance.notRolled().message())
+              .contains("partition", "set the partition to 0");
           assertThat(hindrance.withholdsToken().message())
-              .contains("no other token is published", "RollingUpdate, partition 0");
+              .contains("blocks a pending rotation", "RollingUpdate with partition 0");
         });
   }
 

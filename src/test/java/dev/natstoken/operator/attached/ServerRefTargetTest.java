@@ -27,14 +27,15 @@ class ServerRefTargetTest {
   void aSetOfAnotherResourceIsRefused() {
     StatefulSet owned = owned(FREE, "natstoken.dev/v1alpha1", "NatsTokenAuth", "other", true);
     assertRefused(
-        owned, FIRST, "StatefulSet nats in spec.serverRef belongs to NatsTokenAuth other");
+        owned,
+        FIRST,
+        "StatefulSet nats in spec.serverRef is already managed by NatsTokenAuth other");
   }
 
   @Test
   void aSetOfAnotherControllerIsRefused() {
     StatefulSet owned = owned(FREE, "example.com/v1", "Fleet", "north", true);
-    assertRefused(
-        owned, FIRST, "belongs to Fleet north", "Name a StatefulSet without a controller");
+    assertRefused(owned, FIRST, "belongs to Fleet north", "Use a StatefulSet without a controller");
   }
 
   @Test
@@ -50,14 +51,14 @@ class ServerRefTargetTest {
     assertThatCode(() -> ServerRefTarget.check(FREE, FIRST, both)).doesNotThrowAnyException();
     assertThatThrownBy(() -> ServerRefTarget.check(FREE, SECOND, both))
         .isInstanceOf(ProblemException.class)
-        .hasMessageContaining("has its token from NatsTokenAuth first already");
+        .hasMessageContaining("is already attached to NatsTokenAuth first");
   }
 
   @Test
   void ofTwoOfOneAgeTheNameDecides() {
     NatsTokenAuth twin = resource("a-twin", "2026-01-01T00:00:00Z", "nats");
     assertThatThrownBy(() -> ServerRefTarget.check(FREE, FIRST, List.of(FIRST, twin)))
-        .hasMessageContaining("from NatsTokenAuth a-twin already");
+        .hasMessageContaining("already attached to NatsTokenAuth a-twin");
   }
 
   @Test
@@ -71,9 +72,9 @@ class ServerRefTargetTest {
 
   @Test
   void aSetWithoutNamesForItsPodsIsRefused() {
-    assertRefused(set(null, 3), FIRST, "needs a spec.serviceName");
-    assertRefused(set("", 3), FIRST, "needs a spec.serviceName");
-    assertRefused(set("a\nb", 3), FIRST, "spec.serviceName is no name of a Service");
+    assertRefused(set(null, 3), FIRST, "has no spec.serviceName");
+    assertRefused(set("", 3), FIRST, "has no spec.serviceName");
+    assertRefused(set("a\nb", 3), FIRST, "has an invalid spec.serviceName");
   }
 
   @Test

@@ -26,7 +26,7 @@ class FreshLeaseTest {
 
   @Test
   void nothingIsWrittenBeforeTheLeaseIsHeld() {
-    assertRefused("The lease is not held");
+    assertRefused("the leader Lease is not held");
     answer("GET", LEASE, 404);
     answer("POST", LEASES, 201);
     assertWrites();
@@ -36,14 +36,14 @@ class FreshLeaseTest {
   void aLeaseThatAnotherHoldsIsReadInVain() {
     answer("GET", LEASE, 200);
     answer("PATCH", LEASE, 409);
-    assertRefused("The lease is not held");
+    assertRefused("the leader Lease is not held");
   }
 
   @Test
   void theLeaseOfAnotherPurposeInTheSameNamespaceIsNone() {
     answer("GET", LEASE, 200);
     answer("POST", LEASES, 201);
-    assertRefused("The lease is not held");
+    assertRefused("the leader Lease is not held");
   }
 
   @Test
@@ -52,7 +52,7 @@ class FreshLeaseTest {
     pass(Duration.ofMillis(9_999));
     assertWrites();
     pass(Duration.ofMillis(1));
-    assertRefused("The lease was not renewed for PT10S");
+    assertRefused("Write blocked: the leader Lease was not renewed for PT10S");
     renew();
     assertWrites();
   }
@@ -85,7 +85,7 @@ class FreshLeaseTest {
     renew();
     wall = wall.plusSeconds(byTheWall);
     nanos += Duration.ofSeconds(byTheMachine).toNanos();
-    assertRefused("The lease was not renewed for PT1M");
+    assertRefused("Write blocked: the leader Lease was not renewed for PT1M");
   }
 
   @ParameterizedTest
@@ -110,7 +110,7 @@ class FreshLeaseTest {
     renew();
     lease.giveUp();
     renew();
-    assertRefused("The lease was given up");
+    assertRefused("Write blocked: the leader Lease was released");
   }
 
   @Test

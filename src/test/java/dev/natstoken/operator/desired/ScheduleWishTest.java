@@ -56,13 +56,14 @@ class ScheduleWishTest {
         .isEqualTo(ZoneOffset.UTC);
     assertThat(note("window: {start: '02:00', duration: 4h, timeZone: Atlantis/Poseidonis}", true))
         .hasValueSatisfying(note ->
-            assertThat(note).contains("Atlantis/Poseidonis", "goes by UTC").doesNotContain(";"));
+            assertThat(note).contains("Atlantis/Poseidonis", "uses UTC").doesNotContain(";"));
   }
 
   @Test
   void aWindowInWhichARotationThatWaitedForItMayNotEndIsTold() {
     assertThat(note("overlap: 1h\nwindow: {start: '02:00', duration: 119m}", true))
-        .hasValueSatisfying(note -> assertThat(note).contains("may end after it"));
+        .hasValueSatisfying(
+            note -> assertThat(note).contains("may finish after the window closes"));
     assertThat(note("overlap: 1h\nwindow: {start: '02:00', duration: 2h}", true)).isEmpty();
     assertThat(note("window: {start: '02:00', duration: 10m}", true)).isPresent();
   }
@@ -76,7 +77,7 @@ class ScheduleWishTest {
   void bothAreToldTogether() {
     assertThat(note("window: {start: '02:00', duration: 1m, timeZone: Nowhere}", true))
         .hasValueSatisfying(note ->
-            assertThat(note).matches("the operator does not know .*; spec.rotation.window is .*"));
+            assertThat(note).matches("time zone .* is unknown.*; spec.rotation.window is .*"));
   }
 
   @Test

@@ -79,8 +79,8 @@ class SecretTemplateTest {
     assertThat(fillIn(text))
         .isEqualTo(
             new Refused(
-                "key k has {{ where none of {{token}}, {{servers}}, {{url}}, {{host}}, {{port}},"
-                    + " {{ca}} follows; mend its text"));
+                "key k contains an unknown placeholder. Use one of {{token}}, {{servers}},"
+                    + " {{url}}, {{host}}, {{port}}, {{ca}}"));
   }
 
   @ParameterizedTest
@@ -125,7 +125,9 @@ class SecretTemplateTest {
     assertThat(fillIn(Map.of("a", half, "b", half))).isInstanceOf(FilledIn.class);
     assertThat(fillIn(Map.of("a", half, "b", half + "x")))
         .isEqualTo(
-            new Refused("its keys would have 262145 bytes, more than 262144; make it shorter"));
+            new Refused(
+                "the rendered keys total 262145 bytes, more than the limit of 262144."
+                    + " Shorten the template"));
   }
 
   @Test

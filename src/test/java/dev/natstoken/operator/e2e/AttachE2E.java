@@ -113,7 +113,7 @@ class AttachE2E {
       updateStrategy(namespace, "OnDelete");
       servers.requestRotation("1");
       assertThat(servers.awaitStalled("ServersNotRolled").getMessage())
-          .contains("OnDelete", "no other token is published");
+          .contains("OnDelete", "blocks a pending rotation");
       assertThat(servers.token()).isEqualTo(token);
       assertLetInOnly(namespace, token);
 

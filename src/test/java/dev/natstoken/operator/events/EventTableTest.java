@@ -1,5 +1,6 @@
 package dev.natstoken.operator.events;
 
+import dev.natstoken.operator.DocLinks;
 import dev.natstoken.operator.GoldenFile;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -15,7 +16,8 @@ class EventTableTest {
         Path.of("docs/reference/conditions.md"),
         "events",
         Arrays.stream(EventReason.values())
-            .map(r -> "| `%s` | %s | %s |\n".formatted(r, r.type(), r.meaning()))
-            .collect(Collectors.joining("", "| reason | type | when |\n|---|---|---|\n", "")));
+            .map(r ->
+                "| `%s` | %s | %s |\n".formatted(r, r.type(), DocLinks.fromSubfolder(r.meaning())))
+            .collect(Collectors.joining("", "| Reason | Type | Meaning |\n|---|---|---|\n", "")));
   }
 }

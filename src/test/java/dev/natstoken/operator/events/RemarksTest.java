@@ -59,7 +59,7 @@ class RemarksTest {
     assertThat(told)
         .singleElement()
         .asString()
-        .startsWith("StandingBack: The operator of namespace here stands back: one looks after");
+        .startsWith("StandingBack: The operator in namespace here is on standby until one stops");
     remarks.standingBack(resource, "here", Optional.empty(), NOW);
     standBack("one", 61);
     assertThat(told).hasSize(2);

@@ -28,7 +28,7 @@ class TransitionsTest {
     publish(null, FIRST);
     assertThat(told)
         .containsExactly(
-            "TokenPublished: Secret orders-nats-token holds token generation 1",
+            "TokenPublished: Secret orders-nats-token contains token generation 1",
             "RolloutStarted: Rolling out configuration sha256:1",
             "Ready: 3/3 servers are ready, token generation 1");
   }
@@ -52,13 +52,13 @@ class TransitionsTest {
     publish(finish, done);
     assertThat(told)
         .containsExactly(
-            "RotationStarted: Token generation 2 will follow 1, because the annotation"
-                + " natstoken.dev/rotate asked for it",
-            "TokenChanged: Secret orders-nats-token holds a new token: generation 2 after 1,"
-                + " because the annotation natstoken.dev/rotate asked for it",
-            "OverlapStarted: Both tokens work until 2026-01-02T03:04:05Z; connected with the former"
-                + " one: 4",
-            "RotationFinished: Only token generation 2 works from now on");
+            "RotationStarted: Rotating the token from generation 1 to 2 because the"
+                + " annotation natstoken.dev/rotate requested a rotation",
+            "TokenChanged: Secret orders-nats-token contains a new token: generation 2"
+                + " replaced 1 because the annotation natstoken.dev/rotate requested a rotation",
+            "OverlapStarted: Both tokens work until 2026-01-02T03:04:05Z; connections"
+                + " using the previous token: 4",
+            "RotationFinished: Rotation finished: only token generation 2 is accepted");
   }
 
   @Test
@@ -66,7 +66,8 @@ class TransitionsTest {
     publish(status(1, rotation("Prepare"), "sha256:1", ready()), FIRST);
     assertThat(told)
         .containsExactly(
-            "RotationWithdrawn: Token generation 2 was called off before it was published");
+            "RotationWithdrawn: Rotation to token generation 2 was canceled before the"
+                + " token was published");
   }
 
   @Test

@@ -47,8 +47,8 @@ class PodRefusalsTest {
                 SET, "quota” of you\n\u001b[31mis over\u202e " + "x".repeat(5000), false)
             .message();
     assertThat(message)
-        .contains("an Event says “quota\" of you [31mis over ")
-        .contains("x…”. Raise the quota")
+        .contains("an Event reports “quota\" of you [31mis over ")
+        .contains("x…”. Increase the quota")
         .doesNotContain("\n", "\u001b", "\u202e")
         .hasSizeLessThan(600);
   }

@@ -16,19 +16,21 @@ class RetryMessageTest {
   @Test
   void anErrorOfTheApiServerIsTheCodeAndTheReason() {
     assertThat(RetryMessage.of(refused()))
-        .isEqualTo("The API server answered 500 InternalError; trying again");
+        .isEqualTo("The API server returned 500 InternalError; retrying");
   }
 
   @Test
   void anApiServerThatIsAwayIsCalledSo() {
     assertThat(RetryMessage.of(new KubernetesClientException(SECRET, new IOException(SECRET))))
-        .isEqualTo("The API server cannot be reached; trying again");
+        .isEqualTo("Cannot reach the API server; retrying");
   }
 
   @Test
   void anythingElseIsNamedByItsKindOnly() {
     assertThat(RetryMessage.of(new NullPointerException(SECRET)))
-        .isEqualTo("NullPointerException; trying again, see the operator's log");
+        .isEqualTo(
+            "Reconciliation failed with NullPointerException; retrying. See the"
+                + " operator's log");
   }
 
   @Test

@@ -17,7 +17,7 @@ class WriteRefusalTest {
   @CsvSource({
     "400, Check the operator's roles",
     "403, Check the operator's roles",
-    "422, Change what it names"
+    "422, Fix the invalid field"
   })
   void whatSomebodyHasToMendIsTold(int code, String nextStep) {
     assertThat(WriteRefusal.of(answer(code)))
@@ -25,7 +25,7 @@ class WriteRefusalTest {
           assertThat(p.reason()).isEqualTo(Reason.WriteRefused);
           assertThat(p.message())
               .startsWith(
-                  "The API server refuses a request: admission webhook \"policy\" denied it. "
+                  "The API server rejected a request: admission webhook \"policy\" denied it. "
                       + nextStep);
         });
   }

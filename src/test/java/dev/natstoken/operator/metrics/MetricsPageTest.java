@@ -47,7 +47,7 @@ class MetricsPageTest {
 
   private static String table(Predicate<Metric> which) {
     return Stream.concat(
-            Stream.of("| metric | labels | meaning |", "|---|---|---|"),
+            Stream.of("| Metric | Labels | Meaning |", "|---|---|---|"),
             Arrays.stream(Metric.values()).filter(which).map(MetricsPageTest::row))
         .collect(joining("\n", "", "\n"));
   }

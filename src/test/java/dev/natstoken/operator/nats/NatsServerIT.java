@@ -88,7 +88,7 @@ class NatsServerIT {
                   Optional.of(GoldenConfigs.OTHER_TOKEN),
                   Optional.empty(),
                   digest))
-          .isEqualTo(new ProbeResult.Mismatch("refuses the current token"));
+          .isEqualTo(new ProbeResult.Mismatch("rejects the current token"));
       assertThat(
               probe.probe(
                   server.endpoint(),

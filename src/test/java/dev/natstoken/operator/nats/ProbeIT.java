@@ -167,7 +167,9 @@ class ProbeIT {
     assertThat(result)
         .isInstanceOfSatisfying(
             ProbeResult.Inconclusive.class,
-            r -> assertThat(r.reason()).contains("takes no more connections", "maxConnections"));
+            r ->
+                assertThat(r.reason())
+                    .contains("has reached its connection limit", "maxConnections"));
   }
 
   private static GoldenConfigs.Texts full(GoldenConfigs.Texts texts) {

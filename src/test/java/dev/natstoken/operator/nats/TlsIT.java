@@ -76,7 +76,7 @@ class TlsIT {
     GoldenConfigs.Texts plain = tls("defaults");
     try (RunningServer server = RunningServer.start(program, folder.resolve("plain"), plain)) {
       assertThat(probed(server, TlsLogin.to(TlsServers.read(good), TlsServers.HOST), plain))
-          .isEqualTo(new ProbeResult.Mismatch("does without TLS"));
+          .isEqualTo(new ProbeResult.Mismatch("does not offer TLS"));
     }
   }
 

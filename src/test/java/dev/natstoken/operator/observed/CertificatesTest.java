@@ -70,7 +70,7 @@ class CertificatesTest {
     assertThatExceptionOfType(ProblemException.class)
         .isThrownBy(() -> read(spec, n -> clients))
         .withMessageContaining("spec.tls.routes.secretName")
-        .withMessageContaining("not for clients");
+        .withMessageContaining("does not allow client authentication");
   }
 
   @Test

@@ -29,7 +29,8 @@ class ClaimResizeTest {
         .hasValueSatisfying(problem -> {
           assertThat(problem.reason()).isEqualTo(Reason.ClaimsCannotGrow);
           assertThat(problem.message())
-              .contains("data-orders-nats-1 cannot grow to 2Gi", status, "Make room");
+              .contains(
+                  "data-orders-nats-1 cannot be expanded to 2Gi", status, "Add storage capacity");
         });
   }
 

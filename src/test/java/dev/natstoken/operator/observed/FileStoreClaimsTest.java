@@ -119,7 +119,8 @@ class FileStoreClaimsTest {
     PersistentVolumeClaim cannot = infeasible(claim(1, "2Gi", "1Gi"), status);
     FileStoreClaims claims = claims("2Gi", set("1Gi"), claim(0, "2Gi", "2Gi"), cannot);
     assertThat(claims.infeasible().orElseThrow().message())
-        .contains("data-orders-nats-1", "2Gi", "pool is full", "Make room", "down to 1Gi");
+        .contains(
+            "data-orders-nats-1", "2Gi", "pool is full", "Add storage capacity", "minimum 1Gi");
   }
 
   @Test

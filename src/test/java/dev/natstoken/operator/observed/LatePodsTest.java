@@ -17,8 +17,8 @@ class LatePodsTest {
   void aServerThatRunsAndDoesNotGetReadyIsNamedWithWhereToLook() {
     assertThat(LatePods.waiting(List.of(pod("True", null), pod("False", null)), LATER))
         .hasValue(
-            "Pod orders-nats-1 has not been ready since 2026-01-02T03:04:05Z. kubectl describe pod"
-                + " orders-nats-1 and its log say why");
+            "Pod orders-nats-1 has not been ready since 2026-01-02T03:04:05Z. Check"
+                + " kubectl describe pod orders-nats-1 and the pod's log");
   }
 
   @Test
@@ -26,7 +26,8 @@ class LatePodsTest {
     assertThat(LatePods.waiting(List.of(pod("False", SINCE.toString())), LATER))
         .hasValueSatisfying(s ->
             assertThat(s)
-                .contains("Pod orders-nats-1", "its node worker-7 does not answer", "delete the"));
+                .contains(
+                    "Pod orders-nats-1", "its node worker-7 may be unreachable", "delete the"));
   }
 
   @Test

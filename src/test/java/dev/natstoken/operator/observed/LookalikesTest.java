@@ -45,7 +45,7 @@ class LookalikesTest {
     assertThat(Lookalikes.sentence(set, List.of(pod("a", 0), pod("b", 0), pod("c", 0))))
         .get()
         .asString()
-        .contains("StatefulSet theirs ", "Pod a, Pod b, Pod c. ", "labels of the selector");
+        .contains("StatefulSet theirs ", "Pod a, Pod b, Pod c. ", "selector labels");
   }
 
   private static Pod pod(String name, int age) {

@@ -27,7 +27,9 @@ class SecondServerTest {
   @Test
   void theUserCanDoWithout() {
     assertThat(note("{rotation: {surge: false}}"))
-        .hasValue("a new token cuts its clients while it restarts: spec.rotation.surge is false");
+        .hasValue(
+            "rotating the token causes downtime while the server restarts:"
+                + " spec.rotation.surge is false");
   }
 
   @Test
@@ -35,7 +37,7 @@ class SecondServerTest {
     assertThat(note("{jetstream: {memoryStore: {maxSize: 1Gi}}}"))
         .get()
         .asString()
-        .endsWith("with JetStream no second one can stand in for it");
+        .endsWith("a surge server cannot be used with JetStream");
   }
 
   @Test

@@ -34,8 +34,10 @@ class UnschedulablePodsTest {
     assertThat(UnschedulablePods.in(waiting, SINCE.plus(Duration.ofMinutes(6)), "spec.pod"))
         .isEmpty();
     assertThat(UnschedulablePods.waiting(waiting))
-        .hasValueSatisfying(
-            s -> assertThat(s).contains("Pod orders-nats-0", "Insufficient memory", "on its way"));
+        .hasValueSatisfying(s ->
+            assertThat(s)
+                .contains(
+                    "Pod orders-nats-0", "Insufficient memory", "Waiting for a suitable node"));
   }
 
   @Test

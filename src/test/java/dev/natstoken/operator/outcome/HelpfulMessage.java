@@ -14,8 +14,9 @@ public final class HelpfulMessage {
 
   private static final Pattern NEXT_STEP =
       Pattern.compile(
-          "(?:[.;:]|\\bor|\\),) (?i:add|change|check|create|delete|issue|let|look|lower|make|mend"
-              + "|mount|name|put|raise|rename|renew|scale|see|set|store|take|use|wait)\\b");
+          "(?:[.;:]|\\bor|\\),) (?i:add|change|check|convert|create|delete|fix|generate|increase"
+              + "|mount|put|recreate|remove|rename|renew|restore|scale|see|set|shorten|store"
+              + "|use|wait)\\b");
 
   private HelpfulMessage() {}
 

@@ -2,6 +2,7 @@ package dev.natstoken.operator.outcome;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.natstoken.operator.DocLinks;
 import dev.natstoken.operator.GoldenFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,7 +35,7 @@ class ReasonTableTest {
         CONDITIONS,
         "conditions",
         table(
-            "| type | status | reason | meaning |",
+            "| Type | Status | Reason | Meaning |",
             Arrays.stream(ConditionState.values()).flatMap(ReasonTableTest::rows)));
   }
 
@@ -44,7 +45,7 @@ class ReasonTableTest {
         CONDITIONS,
         "problems",
         table(
-            "| reason | meaning | what to do |",
+            "| Reason | Meaning | Fix |",
             problems(a -> cell(a.meaning()) + " | " + cell(a.remedy()))));
   }
 
@@ -94,7 +95,7 @@ class ReasonTableTest {
 
   private static String names(ConditionState state, List<Reason> reasons) {
     if (reasons.size() > 1 && reasons.stream().allMatch(r -> r.advice().isPresent())) {
-      return state == ConditionState.STALLED ? "see below" : "a reason of `Stalled`";
+      return state == ConditionState.STALLED ? "see below" : "any reason for `Stalled`";
     }
     return reasons.stream().map(r -> "`" + r + "`").collect(Collectors.joining(", "));
   }
@@ -110,6 +111,6 @@ class ReasonTableTest {
   }
 
   private static String cell(String text) {
-    return text.replace("|", "\\|");
+    return DocLinks.fromSubfolder(text).replace("|", "\\|");
   }
 }

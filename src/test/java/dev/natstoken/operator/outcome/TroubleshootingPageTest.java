@@ -41,8 +41,8 @@ class TroubleshootingPageTest {
     Advice advice = reason.advice().orElseThrow();
     return Stream.of(
             advice.meaning(),
-            "- **Look at:** " + advice.look() + "\n- **Do:** " + advice.remedy(),
-            "Messages such as:",
+            "- **Diagnose:** " + advice.look() + "\n- **Fix:** " + advice.remedy(),
+            "Example messages:",
             messages(reason))
         .collect(joining("\n\n"));
   }

@@ -28,8 +28,8 @@ class FormerTokenReportTest {
         .hasValueSatisfying(condition -> {
           assertThat(condition.getReason()).isEqualTo("OverlapOver");
           assertThat(condition.getMessage())
-              .startsWith("The former token, which should have ended at " + START)
-              .contains("at 2 servers: a-0, a-1", "Mend the servers");
+              .startsWith("The previous token should have stopped working at " + START)
+              .contains("by 2 servers: a-0, a-1", "Fix the failing servers");
         });
   }
 
@@ -39,8 +39,8 @@ class FormerTokenReportTest {
         .hasValueSatisfying(condition -> {
           assertThat(condition.getReason()).isEqualTo("Revoking");
           assertThat(condition.getMessage())
-              .startsWith("The discarded token")
-              .contains("at 1 server: a-0", "shut that node down");
+              .startsWith("The revoked token")
+              .contains("by 1 server: a-0", "shut that node down");
         });
   }
 

@@ -24,8 +24,7 @@ class OverdueTokenTest {
   void aChangeThatWaitsForAServerIsToldWithSinceWhen() {
     assertThat(message(due(START, Optional.empty())))
         .contains("2 of 3")
-        .endsWith(
-            "; the token has been due for a change since " + START + ", which waits for this");
+        .endsWith("; this delays a token rotation that has been due since " + START);
   }
 
   @Test

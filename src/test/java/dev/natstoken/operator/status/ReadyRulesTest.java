@@ -122,7 +122,8 @@ class ReadyRulesTest {
     void takesAProofOfEachWithRequireProof() {
       Observation silent = done().proof(new Proof.Unreachable("silent")).build();
       assertThat(states(silent, "requireProof: true")).isEqualTo(MOVING);
-      assertThat(message(silent, "requireProof: true", "Ready")).contains("see Verified");
+      assertThat(message(silent, "requireProof: true", "Ready"))
+          .contains("see the Verified condition");
       assertThat(states(done().build(), "requireProof: true")).isEqualTo(READY);
     }
 
@@ -147,7 +148,7 @@ class ReadyRulesTest {
     @Test
     void waitsForAChangeOfTheSpecThatIsHeld() {
       assertThat(states(done().held(true))).isEqualTo(MOVING);
-      assertThat(message(done().held(true).build(), "Ready")).contains("change of the spec waits");
+      assertThat(message(done().held(true).build(), "Ready")).contains("spec change is deferred");
     }
   }
 
@@ -167,7 +168,7 @@ class ReadyRulesTest {
     @Test
     void countsTheServers() {
       assertThat(message(done().rolledOut(false).ready(1).build(), "Reconciling"))
-          .isEqualTo("1 of 3 servers ready on the newest configuration");
+          .isEqualTo("1 of 3 servers are ready with the latest configuration");
     }
 
     @Test
@@ -207,9 +208,9 @@ class ReadyRulesTest {
       Observation.Token due =
           new Observation.Token("orders-nats-token", 1, START, Cause.Created, Optional.of(START));
       assertThat(message(done().token(due).rolledOut(false).build(), "Ready"))
-          .contains("has been due for a change since " + START);
+          .contains("has been due since " + START);
       assertThat(message(done().token(due).problem(problem(Reason.PodsFailing)).build(), "Stalled"))
-          .contains("has been due for a change since " + START);
+          .contains("has been due since " + START);
       assertThat(message(done().token(due).build(), "Ready")).doesNotContain("due");
     }
   }

@@ -27,7 +27,7 @@ class RotationReportTest {
       assertThat(condition(serving, "Ready").getReason()).isEqualTo(phase.name());
       NatsTokenAuthStatus away = fresh(Situations.rotating(phase, false, false));
       assertThat(condition(away, "Ready").getStatus()).isEqualTo("False");
-      assertThat(condition(away, "Ready").getMessage()).doesNotContain("both work");
+      assertThat(condition(away, "Ready").getMessage()).doesNotContain("both tokens work");
     }
   }
 

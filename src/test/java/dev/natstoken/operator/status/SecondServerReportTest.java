@@ -27,9 +27,11 @@ class SecondServerReportTest {
 
   @Test
   void itRunsForTheRotationInEveryPhase() {
-    assertThat(message(Phase.Split, Optional.empty())).contains("a second server starts with it");
-    assertThat(message(Phase.Overlap, Optional.empty())).endsWith("a second server runs so long");
-    assertThat(message(Phase.Finish, Optional.empty())).endsWith("while the second one stands in");
+    assertThat(message(Phase.Split, Optional.empty())).contains("a surge server is starting");
+    assertThat(message(Phase.Overlap, Optional.empty()))
+        .endsWith("a surge server runs during the overlap");
+    assertThat(message(Phase.Finish, Optional.empty()))
+        .endsWith("while the surge server handles clients");
   }
 
   @Test
@@ -44,8 +46,8 @@ class SecondServerReportTest {
                 .rotation(Optional.of(overlap))
                 .build());
     assertThat(condition(status, "Ready").getMessage())
-        .startsWith("1 of 1 servers ready")
-        .contains("see Verified")
+        .startsWith("1 of 1 servers are ready")
+        .contains("see the Verified condition")
         .doesNotContain("cannot connect");
   }
 
@@ -57,7 +59,7 @@ class SecondServerReportTest {
         .containsEntry("Reconciling", "True")
         .doesNotContainKey("Stalled");
     assertThat(condition(status, "Ready").getMessage())
-        .contains("no room for it", NO_ROOM.message(), "spec.rotation.surge: false");
+        .contains("the surge server is blocked", NO_ROOM.message(), "spec.rotation.surge: false");
   }
 
   @Test

@@ -30,7 +30,7 @@ final class Situations {
 
   static final String DIGEST = "sha256:0123";
   static final Problem PROBLEM = new Problem(Reason.PodsFailing, "Pod a does not start");
-  static final Proof OPEN = new Proof.Open("Pod a: lets in a client without a token");
+  static final Proof OPEN = new Proof.Open("Pod a: accepts clients without a token");
   static final Instant START = Instant.parse("2026-01-02T03:04:05Z");
   static final Instant LATER = START.plusSeconds(3600);
 
@@ -40,8 +40,8 @@ final class Situations {
       observation(3, true, new Proof.Failed("Pod a: refuses the token"), Optional.empty());
   static final Observation DONE = observation(3, true, new Proof.Proved(), Optional.empty());
   static final String FEW_ROUTES =
-      "Pod orders-nats-1: routes to 1 of 2 other servers yet. If this lasts, look at its log, at DNS"
-          + " and at network policies for port 6222";
+      "Pod orders-nats-1: has routes to 1 of 2 other servers. If this persists,"
+          + " check its log, DNS and the NetworkPolicies for port 6222";
 
   static final Observation JOINING =
       observation(3, true, new Proof.Joining(FEW_ROUTES), Optional.empty());

@@ -49,9 +49,9 @@ class StatusFactoryTest {
     assertThat(states(fresh(Situations.MISMATCHED)))
         .isEqualTo(Map.of("Ready", "False", "Reconciling", "True", "Verified", "False"));
     assertThat(condition(fresh(Situations.MISMATCHED), "Verified").getMessage())
-        .startsWith("Pod a: refuses the token. If that lasts, delete the pod");
+        .startsWith("Pod a: refuses the token. If this persists, delete the pod");
     assertThat(condition(fresh(Situations.MISMATCHED), "Ready").getMessage())
-        .endsWith("; one answers otherwise than it should: see Verified");
+        .endsWith("; a server failed verification: see the Verified condition");
   }
 
   @Test
@@ -164,7 +164,8 @@ class StatusFactoryTest {
     NatsTokenAuthStatus status = at(LATER).report(resource(1, DONE), unseen(3));
     assertThat(states(status)).containsEntry("Ready", "True").containsEntry("Reconciling", "True");
     assertThat(condition(status, "Ready")).isEqualTo(condition(DONE, "Ready"));
-    assertThat(condition(status, "Reconciling").getMessage()).contains("has yet to see");
+    assertThat(condition(status, "Reconciling").getMessage())
+        .contains("waiting for the StatefulSet controller");
     assertThat(states(at(LATER).report(resource(2, DONE), unseen(3))))
         .as("of another spec")
         .containsEntry("Ready", "False");

@@ -30,23 +30,24 @@ class VerifiedRulesTest {
 
   static Stream<Shown> proofs() {
     return Stream.of(
-        new Shown(new Proof.Proved(), "True", Reason.Proved, "Every server lets in the token"),
+        new Shown(new Proof.Proved(), "True", Reason.Proved, "All servers accept the token"),
         new Shown(new Proof.Failed("refuses"), "False", Reason.ProofFailed, "refuses"),
         new Shown(new Proof.Open("open"), "False", Reason.AuthenticationDisabled, "open"),
         new Shown(
             new Proof.Joining(Situations.FEW_ROUTES),
             "Unknown",
             Reason.Joining,
-            "Pod orders-nats-1: routes to 1 of 2"),
+            "Pod orders-nats-1: has routes to 1 of 2"),
         new Shown(new Proof.Unreachable("silent"), "Unknown", Reason.Unreachable, "silent"),
         new Shown(new Proof.Inconclusive("full"), "Unknown", Reason.Inconclusive, "full"),
         new Shown(new Proof.Withheld("strange"), "Unknown", Reason.Inconclusive, "strange"),
-        new Shown(new Proof.Pending(), "Unknown", Reason.Pending, "Not every server is proved"),
+        new Shown(
+            new Proof.Pending(), "Unknown", Reason.Pending, "Some servers are not yet verified"),
         new Shown(
             new Proof.Pending(List.of("orders-nats-0", "orders-nats-2")),
             "Unknown",
             Reason.Pending,
-            "Not every server is proved yet; waiting for pod orders-nats-0 and 1 more"));
+            "Some servers are not yet verified; waiting for pod orders-nats-0 and 1 more"));
   }
 
   @ParameterizedTest

@@ -37,7 +37,7 @@ public final class AuthorizationConfig {
     ObjectNode keys = ConfigText.read(text);
     boolean alone = keys.size() == 1 && isComplete(keys);
     if (!alone || ConfigText.allIncludes(text) > 0) {
-      throw new IllegalStateException("authorization.conf must hold timeout and token alone");
+      throw new IllegalStateException("authorization.conf must contain only timeout and token");
     }
     if (NatsConfig.hashIn(text).filter(letsIn).isEmpty()) {
       throw new IllegalStateException("the hash must be complete and verify the token");

@@ -41,7 +41,7 @@ public final class ConfigDigest {
       byte[] sum = MessageDigest.getInstance("SHA-256").digest(json);
       return "sha256:" + HexFormat.of().formatHex(sum);
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
+      throw new IllegalStateException("SHA-256 is unavailable", e);
     }
   }
 
@@ -49,7 +49,7 @@ public final class ConfigDigest {
     try {
       return SORTED.writeValueAsString(SORTED.treeToValue(node, Map.class));
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a tree of plain values is always JSON", e);
+      throw new IllegalStateException("failed to serialize JSON", e);
     }
   }
 

@@ -47,7 +47,7 @@ public final class ConfigText {
           }
           JsonNode before = keys.replace(line.substring(0, colon), parse(line, colon + 2));
           if (before != null) {
-            throw new IllegalArgumentException("key " + line.substring(0, colon) + " stands twice");
+            throw new IllegalArgumentException("duplicate key " + line.substring(0, colon));
           }
         });
     return keys;
@@ -74,7 +74,7 @@ public final class ConfigText {
     try {
       return JSON.writeValueAsString(value);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("plain maps and numbers are always JSON", e);
+      throw new IllegalStateException("failed to serialize JSON", e);
     }
   }
 }

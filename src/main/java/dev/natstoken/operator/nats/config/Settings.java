@@ -23,7 +23,8 @@ public record Settings(Map<Setting, Object> values) {
     if (value == null) {
       more.remove(setting);
     } else if (!setting.kind().takes(value)) {
-      throw new IllegalArgumentException(setting + " takes no " + value.getClass().getSimpleName());
+      throw new IllegalArgumentException(
+          setting + " does not accept a value of type " + value.getClass().getSimpleName());
     } else if (setting.kind().isDefault(value)) {
       more.remove(setting);
     } else {

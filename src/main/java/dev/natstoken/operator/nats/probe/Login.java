@@ -98,7 +98,7 @@ final class Login {
       } else if (info.tlsRequired() || (tls.isPresent() && info.tlsAvailable())) {
         return overTls(connection, info, shown);
       } else if (shown.real() && tls.isPresent()) {
-        return unlike(tls.get(), "does without TLS");
+        return unlike(tls.get(), "does not offer TLS");
       }
       return answer(connection.in(), connection.socket().getOutputStream(), shown);
     } catch (IOException e) {
@@ -115,14 +115,13 @@ final class Login {
   private LoginOutcome overTls(BoundedConnection connection, ServerInfo info, Shown shown)
       throws IOException {
     if (shown.real() && tls.isEmpty()) {
-      return new LoginOutcome.Withheld("wants TLS, which is not configured for it");
+      return new LoginOutcome.Withheld("requires TLS, but TLS is not configured for it");
     }
     TlsLogin login = tls.orElseGet(() -> TlsLogin.unjudged(Optional.empty()));
     if (info.tlsVerify() && !login.showsCertificate()) {
-      return new LoginOutcome.Withheld(
-          "asks clients for a certificate, and the operator has none to show");
+      return new LoginOutcome.Withheld("requires a client certificate, but the operator has none");
     } else if (shown.real() && !login.judges()) {
-      return new LoginOutcome.Withheld("has a certificate that nothing vouches for");
+      return new LoginOutcome.Withheld("presents an untrusted certificate");
     } else if (connection.in().available() > 0) {
       // Before the handshake a server speaks only to turn a client away.
       return errorOf(new ServerLines(connection.in(), LONGEST_LINE).next());
@@ -139,7 +138,7 @@ final class Login {
       return isOfCertificate(e)
           ? unlike(
               login,
-              "shows a certificate that ca.crt does not vouch for, or that is not valid for "
+              "presents a certificate that is not signed by ca.crt or is not valid for "
                   + login.host())
           : new LoginOutcome.NoAnswer();
     }

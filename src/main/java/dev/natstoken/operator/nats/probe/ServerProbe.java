@@ -105,7 +105,8 @@ public final class ServerProbe {
       return Optional.of(noAnswer(endpoint.monitorPort()));
     } else if (!page.get().authenticates()) {
       return Optional.of(
-          new ProbeResult.AuthenticationDisabled("/varz says that no login is required"));
+          new ProbeResult.AuthenticationDisabled(
+              "/varz reports that authentication is not required"));
     } else if (!page.get().digest().equals(expectedDigest)) {
       return Optional.of(
           new ProbeResult.Mismatch(
@@ -143,18 +144,18 @@ public final class ServerProbe {
     return expectRefusal(
             endpoint,
             login.withoutToken(),
-            new ProbeResult.AuthenticationDisabled("lets in a client without a token"))
+            new ProbeResult.AuthenticationDisabled("accepts clients without a token"))
         .or(() ->
             expectRefusal(
                 endpoint,
                 login.withWrongToken(),
-                new ProbeResult.AuthenticationDisabled("lets in a client with any token")))
+                new ProbeResult.AuthenticationDisabled("accepts clients with any token")))
         .or(() ->
             refused.flatMap(token ->
                 expectRefusal(
                     endpoint,
                     login.with(token),
-                    new ProbeResult.Mismatch("lets in a token that is not in use any more"))))
+                    new ProbeResult.Mismatch("accepts a retired token"))))
         .or(() -> current.flatMap(token -> expectAcceptance(endpoint, login.with(token))))
         .orElseGet(ProbeResult.Proved::new);
   }
@@ -172,7 +173,7 @@ public final class ServerProbe {
     return switch (outcome) {
       case LoginOutcome.Accepted _ -> Optional.empty();
       case LoginOutcome.Refused _ ->
-          Optional.of(new ProbeResult.Mismatch("refuses the current token"));
+          Optional.of(new ProbeResult.Mismatch("rejects the current token"));
       case LoginOutcome other -> Optional.of(undecided(endpoint, other));
     };
   }
@@ -181,8 +182,9 @@ public final class ServerProbe {
     return switch (outcome) {
       case LoginOutcome.Full _ ->
           new ProbeResult.Inconclusive(
-              "takes no more connections, so the operator could not log in. Raise max_connections"
-                  + " (spec.limits.maxConnections), or have clients leave");
+              "has reached its connection limit, so the operator could not log in."
+                  + " Increase max_connections (spec.limits.maxConnections) or disconnect some"
+                  + " clients");
       case LoginOutcome.Leaving _ -> new ProbeResult.Inconclusive("is shutting down");
       case LoginOutcome.Withheld(String reason) -> new ProbeResult.Withheld(reason);
       case LoginOutcome.Distrusted(String reason) -> new ProbeResult.Mismatch(reason);
@@ -194,10 +196,10 @@ public final class ServerProbe {
 
   private static ProbeResult noAnswer(int port) {
     return new ProbeResult.Unreachable(
-        "no answer of a nats-server at port "
+        "no response from nats-server on port "
             + port
-            + ". Let the operator connect to it: look at NetworkPolicies, and at a service mesh that"
-            + " wants its own TLS");
+            + ". Check that NetworkPolicies and service mesh mTLS settings allow the"
+            + " operator to connect");
   }
 
   /** What the server says of itself before any login; empty without an answer. */

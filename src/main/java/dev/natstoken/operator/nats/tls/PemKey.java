@@ -33,8 +33,8 @@ public final class PemKey {
     List<Pem> blocks = blocks(text);
     if (blocks.stream().anyMatch(b -> b.label().equals("ENCRYPTED PRIVATE KEY"))) {
       throw new InvalidCertificateException(
-          "tls.key is encrypted with a passphrase, which nats-server cannot ask for; store it"
-              + " without one");
+          "tls.key is encrypted, which nats-server does not support. Store the key"
+              + " without a passphrase");
     }
     Pem block =
         blocks.stream()
@@ -42,8 +42,8 @@ public final class PemKey {
             .findFirst()
             .orElseThrow(() ->
                 new InvalidCertificateException(
-                    "tls.key holds no private key in PEM form; store the whole file, from"
-                        + " BEGIN to END"));
+                    "tls.key contains no PEM private key. Store the whole file, including the"
+                        + " BEGIN and END lines"));
     byte[] pkcs8 = block.label().equals(PKCS8) ? block.content() : wrapped(block, of);
     try {
       PrivateKey key =
@@ -55,7 +55,8 @@ public final class PemKey {
       // A key of another algorithm is not readable as one of this.
     }
     throw new InvalidCertificateException(
-        "tls.key does not belong to the certificate in tls.crt; store both from the same issue");
+        "tls.key does not match the certificate in tls.crt. Store a matching key and"
+            + " certificate");
   }
 
   private static List<Pem> blocks(String text) {
@@ -91,8 +92,8 @@ public final class PemKey {
     boolean bothEc = block.label().equals(SEC1) && of.getAlgorithm().equals("EC");
     if (bothEc && !holds(key, curve(algorithm))) {
       throw new InvalidCertificateException(
-          "tls.key does not name its curve, without which nats-server cannot read it; write it anew"
-              + " with openssl pkcs8 -topk8 -nocrypt");
+          "tls.key does not specify a named curve, so nats-server cannot read it."
+              + " Convert the key with openssl pkcs8 -topk8 -nocrypt");
     }
     return der(SEQUENCE, VERSION_0, algorithm, der(OCTET_STRING, key));
   }

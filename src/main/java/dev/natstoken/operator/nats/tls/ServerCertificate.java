@@ -67,24 +67,25 @@ public final class ServerCertificate {
   public void check(Instant now, Collection<String> hosts, boolean alsoForClients) {
     if (now.isAfter(leaf().getNotAfter().toInstant())) {
       throw new InvalidCertificateException(
-          "tls.crt expired at " + leaf().getNotAfter().toInstant() + "; renew it");
+          "tls.crt expired at " + leaf().getNotAfter().toInstant() + ". Renew the certificate");
     } else if (now.isBefore(leaf().getNotBefore().toInstant())) {
       throw new InvalidCertificateException(
           "tls.crt is not valid before "
               + leaf().getNotBefore().toInstant()
-              + "; wait, or set the clock of whoever issued it");
+              + ". Wait until then, or check the issuer's clock");
     }
     requireHosts(hosts);
     if (!isFor(FOR_SERVERS)) {
       throw new InvalidCertificateException(
-          "tls.crt is not for servers; add server auth to its extended key usages");
+          "tls.crt does not allow server authentication. Add server auth to its"
+              + " extended key usages");
     } else if (alsoForClients && !isFor(FOR_CLIENTS)) {
       throw new InvalidCertificateException(
-          "tls.crt is not for clients; add client auth to its extended key usages, because servers"
-              + " are the clients of each other's routes and the operator logs in with it");
+          "tls.crt does not allow client authentication, which routes and the"
+              + " operator's checks need. Add client auth to its extended key usages");
     } else if (alsoForClients && authorities.isEmpty()) {
       throw new InvalidCertificateException(
-          "ca.crt is missing; add the authority that signs the certificates which are to be let in");
+          "ca.crt is missing. Add the CA certificate that signs the peer certificates");
     }
     if (!authorities.isEmpty()) {
       requireTrusted();
@@ -103,7 +104,7 @@ public final class ServerCertificate {
           "tls.crt is not valid for "
               + missing.stream().limit(2).collect(Collectors.joining(", "))
               + (missing.size() > 2 ? " and " + (missing.size() - 2) + " more" : "")
-              + "; add them to its subject alternative names (dnsNames of a cert-manager"
+              + ". Add the missing subject alternative names (dnsNames in a cert-manager"
               + " Certificate)");
     }
   }
@@ -114,8 +115,8 @@ public final class ServerCertificate {
           .checkServerTrusted(chain.toArray(X509Certificate[]::new), "UNKNOWN");
     } catch (CertificateException e) {
       throw new InvalidCertificateException(
-          "tls.crt does not lead to ca.crt; put the authority that signed it into ca.crt, and those"
-              + " between them into tls.crt");
+          "tls.crt does not chain to ca.crt. Put the issuing CA in ca.crt and any"
+              + " intermediate certificates in tls.crt");
     }
   }
 
@@ -149,7 +150,7 @@ public final class ServerCertificate {
     try {
       return certificate.getEncoded();
     } catch (CertificateException e) {
-      throw new IllegalStateException("what was read from DER is written as DER", e);
+      throw new IllegalStateException("failed to encode a certificate", e);
     }
   }
 
@@ -168,7 +169,7 @@ public final class ServerCertificate {
       }
       return "sha256:" + HexFormat.of().formatHex(digest.digest());
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
+      throw new IllegalStateException("SHA-256 is unavailable", e);
     }
   }
 
@@ -206,6 +207,8 @@ public final class ServerCertificate {
       // Said below.
     }
     throw new InvalidCertificateException(
-        key + " holds no certificate in PEM form; store the whole file, from BEGIN to END");
+        key
+            + " contains no PEM certificate. Store the whole file, including the BEGIN and"
+            + " END lines");
   }
 }

@@ -109,7 +109,7 @@ public final class TlsLogin {
       context.init(own.isPresent() ? keys(own.get()) : null, new TrustManager[] {trust}, null);
       return context;
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("TLS with a key that was read before", e);
+      throw new IllegalStateException("failed to initialize TLS", e);
     }
   }
 
@@ -171,7 +171,7 @@ public final class TlsLogin {
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType)
         throws CertificateException {
-      throw new CertificateException("only logs in");
+      throw new CertificateException("client certificates are not accepted");
     }
 
     @Override

@@ -31,7 +31,7 @@ public final class TrustedAuthorities {
           .findFirst()
           .orElseThrow();
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java platform has PKIX", e);
+      throw new IllegalStateException("PKIX is unavailable", e);
     }
   }
 
@@ -41,7 +41,7 @@ public final class TrustedAuthorities {
       store.load(null, null);
       return store;
     } catch (IOException e) {
-      throw new IllegalStateException("nothing is read", e);
+      throw new IllegalStateException("failed to create an empty key store", e);
     }
   }
 }

@@ -7,16 +7,16 @@ public final class InvalidTokenException extends RuntimeException {
 
   /** What is wrong with the text. */
   public enum Problem {
-    EMPTY("the token is empty: nats-server would let everybody in; put one in"),
-    TOO_LONG(
-        "the token is longer than 72 bytes, of which bcrypt reads no more; take a shorter one"),
+    EMPTY("the token is empty, which would disable authentication. Set a token"),
+    TOO_LONG("the token is longer than 72 bytes, the bcrypt limit. Use a shorter token"),
     NOT_PRINTABLE(
-        "the token has a character that is not allowed (a space, line break, quote, backslash or"
-            + " one outside ASCII); a trailing line break is often put in by echo: use printf"),
-    LOOKS_LIKE_HASH("the token has the form of a bcrypt hash; put in the token itself"),
+        "the token contains a space, line break, quote, backslash or other character"
+            + " that is not printable ASCII. Remove it; use printf instead of echo to"
+            + " avoid a trailing line break"),
+    LOOKS_LIKE_HASH("the token looks like a bcrypt hash. Use the plaintext token"),
     WEAK(
-        "the token is weak: it must have at least 16 characters, 8 of them different; make one"
-            + " with openssl rand -hex 32");
+        "the token is weak: it needs at least 16 characters, 8 of them distinct."
+            + " Generate one with openssl rand -hex 32");
 
     private final String sentence;
 

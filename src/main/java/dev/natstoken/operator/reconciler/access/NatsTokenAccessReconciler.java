@@ -143,7 +143,7 @@ public final class NatsTokenAccessReconciler implements Reconciler<NatsTokenAcce
     return patience
         .lasts(access.getMetadata().getUid(), problem, told, clock.instant())
         .map(passing ->
-            tell(access, report.retrying(access, passing.message() + "; trying again"), context)
+            tell(access, report.retrying(access, passing.message() + "; retrying"), context)
                 .rescheduleAfter(NextLook.SOON))
         .orElseGet(() -> tell(access, status.get(), context));
   }
@@ -223,7 +223,7 @@ public final class NatsTokenAccessReconciler implements Reconciler<NatsTokenAcce
   private void tellName(NatsTokenAccess access, Secret wanted, Context<NatsTokenAccess> context) {
     NatsTokenAccessStatus told = report.named(access, wanted.getMetadata().getName());
     if (!told.equals(access.getStatus()) && !Statuses.write(access, told, context)) {
-      throw new TryAgainException("NatsTokenAccess is gone; trying again");
+      throw new TryAgainException("NatsTokenAccess no longer exists; retrying");
     }
   }
 

@@ -207,10 +207,10 @@ class HostileServersTest {
 
   private static ProbeResult noAnswer(StandIn at) {
     return new ProbeResult.Unreachable(
-        "no answer of a nats-server at port "
+        "no response from nats-server on port "
             + at.port()
-            + ". Let the operator connect to it: look at NetworkPolicies, and at a service mesh that"
-            + " wants its own TLS");
+            + ". Check that NetworkPolicies and service mesh mTLS settings allow the"
+            + " operator to connect");
   }
 
   private static String reason(ProbeResult result) {

@@ -38,7 +38,7 @@ class NoProxyTest {
                         Optional.of(Token.of("a-real-token-0123456789")),
                         Optional.empty(),
                         "a"))
-            .isEqualTo(new ServerProbe.ProbeResult.Mismatch("refuses the current token"));
+            .isEqualTo(new ServerProbe.ProbeResult.Mismatch("rejects the current token"));
         assertThat(proxy.met()).isZero();
       } finally {
         List.copyOf(properties.keySet()).forEach(System::clearProperty);

@@ -53,7 +53,7 @@ class TokenWithheldTest {
         StandIn clients =
             StandIn.with(StandIn.greets(GREETING, "-ERR 'Authorization Violation'"))) {
       assertThat(Probing.probe(clients.port(), monitor.port()))
-          .isEqualTo(new ProbeResult.Mismatch("refuses the current token"));
+          .isEqualTo(new ProbeResult.Mismatch("rejects the current token"));
       assertThat(clients.heard().lines().filter(l -> l.startsWith("CONNECT")).skip(2))
           .hasSize(2)
           .allMatch(line -> line.contains("token-0123456789"));
@@ -81,9 +81,10 @@ class TokenWithheldTest {
 
   static Stream<Arguments> undecided() {
     return Stream.of(
-        Arguments.of("-ERR 'maximum connections exceeded'", "takes no more connections"),
+        Arguments.of("-ERR 'maximum connections exceeded'", "has reached its connection limit"),
         Arguments.of(
-            "-ERR 'maximum account active connections exceeded'", "takes no more connections"),
+            "-ERR 'maximum account active connections exceeded'",
+            "has reached its connection limit"),
         Arguments.of("-ERR 'Server Shutdown'", "is shutting down"));
   }
 

@@ -37,29 +37,33 @@ class ServerCertificateTest {
   static Stream<Mistake> mistakes() {
     TestCertificate other = AUTHORITY.issue(HOST);
     return Stream.of(
-        mistake("tls.crt holds no certificate", GOOD.tlsKey(), GOOD.tlsKey(), GOOD.caCrt()),
-        mistake("tls.crt holds no certificate", "", GOOD.tlsKey(), GOOD.caCrt()),
-        mistake("tls.crt holds no certificate", broken(GOOD.tlsCrt()), GOOD.tlsKey(), GOOD.caCrt()),
-        mistake("ca.crt holds no certificate", GOOD.tlsCrt(), GOOD.tlsKey(), "garbage"),
-        mistake("tls.key holds no private key", GOOD.tlsCrt(), GOOD.tlsCrt(), GOOD.caCrt()),
-        mistake("tls.key does not belong to", GOOD.tlsCrt(), broken(GOOD.tlsKey()), GOOD.caCrt()),
-        mistake("tls.key does not belong to", GOOD.tlsCrt(), other.tlsKey(), GOOD.caCrt()),
+        mistake("tls.crt contains no PEM certificate", GOOD.tlsKey(), GOOD.tlsKey(), GOOD.caCrt()),
+        mistake("tls.crt contains no PEM certificate", "", GOOD.tlsKey(), GOOD.caCrt()),
         mistake(
-            "tls.key does not belong to",
+            "tls.crt contains no PEM certificate",
+            broken(GOOD.tlsCrt()),
+            GOOD.tlsKey(),
+            GOOD.caCrt()),
+        mistake("ca.crt contains no PEM certificate", GOOD.tlsCrt(), GOOD.tlsKey(), "garbage"),
+        mistake("tls.key contains no PEM private key", GOOD.tlsCrt(), GOOD.tlsCrt(), GOOD.caCrt()),
+        mistake("tls.key does not match", GOOD.tlsCrt(), broken(GOOD.tlsKey()), GOOD.caCrt()),
+        mistake("tls.key does not match", GOOD.tlsCrt(), other.tlsKey(), GOOD.caCrt()),
+        mistake(
+            "tls.key does not match",
             GOOD.tlsCrt(),
             AUTHORITY.issue(Request.of(HOST).key("RSA", false)).tlsKey(),
             GOOD.caCrt()),
         mistake(
-            "encrypted with a passphrase",
+            "tls.key is encrypted",
             GOOD.tlsCrt(),
             GOOD.tlsKey().replace("PRIVATE KEY", "ENCRYPTED PRIVATE KEY"),
             GOOD.caCrt()),
         mistake(
-            "does not name its curve",
+            "does not specify a named curve",
             GOOD.tlsCrt(),
             TestAuthority.keyWithoutCurve(),
             GOOD.caCrt()),
-        mistake("does not lead to ca.crt", GOOD.tlsCrt(), GOOD.tlsKey(), STRANGER.pem()),
+        mistake("does not chain to ca.crt", GOOD.tlsCrt(), GOOD.tlsKey(), STRANGER.pem()),
         mistake(
             "expired at",
             Request.of(HOST).until(Instant.now().minus(Duration.ofMinutes(1))),
@@ -70,8 +74,14 @@ class ServerCertificateTest {
             false),
         mistake("not valid for " + HOST, Request.of("*.shop.svc", "orders"), false),
         mistake("not valid for " + HOST, Request.of(), false),
-        mistake("not for servers", Request.of(HOST).only(KeyPurposeId.id_kp_clientAuth), false),
-        mistake("not for clients", Request.of(HOST).only(KeyPurposeId.id_kp_serverAuth), true));
+        mistake(
+            "does not allow server authentication",
+            Request.of(HOST).only(KeyPurposeId.id_kp_clientAuth),
+            false),
+        mistake(
+            "does not allow client authentication",
+            Request.of(HOST).only(KeyPurposeId.id_kp_serverAuth),
+            true));
   }
 
   @ParameterizedTest
@@ -82,7 +92,7 @@ class ServerCertificateTest {
         .isThrownBy(() -> checked(bad, mistake.forClients()))
         .satisfies(e -> {
           assertThat(e).hasMessageContaining(mistake.words()).hasNoCause();
-          assertThat(e.getMessage()).containsAnyOf(";", ",").doesNotContain("-----");
+          assertThat(e.getMessage()).containsPattern("\\. [A-Z]").doesNotContain("-----");
         });
   }
 
@@ -114,7 +124,7 @@ class ServerCertificateTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
-      value = {"a,b|for a, b;", "a,b,c|for a, b and 1 more;", "a,b,c,d|for a, b and 2 more;"})
+      value = {"a,b|for a, b.", "a,b,c|for a, b and 1 more.", "a,b,c,d|for a, b and 2 more."})
   void ofManyMissingNamesTheFirstAreTold(String names, String told) {
     assertThatExceptionOfType(InvalidCertificateException.class)
         .isThrownBy(() -> read(GOOD).check(Instant.now(), List.of(names.split(",")), false))
