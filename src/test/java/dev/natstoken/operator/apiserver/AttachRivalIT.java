@@ -67,10 +67,12 @@ class AttachRivalIT {
   void noOtherTokenIsPublishedWhileTheServersWouldNotTakeIt() throws IOException {
     try (Attached attached = Attached.serving()) {
       String token = attached.namespace().token();
+      long generation = attached.set().getMetadata().getGeneration();
       attached.chart().addToConfig(USERS);
       attached.requestRotation("1");
       attached.namespace().awaitStalled("ServerConfiguration");
       attached.namespace().operator().awaitReconciliations(2);
+      assertThat(attached.set().getMetadata().getGeneration()).isEqualTo(generation);
       assertThat(attached.namespace().token()).isEqualTo(token);
       attached.assertLetsIn(token);
 

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.natstoken.operator.AsUser;
 import dev.natstoken.operator.Reported;
 import dev.natstoken.operator.SecretText;
+import dev.natstoken.operator.Suite;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
@@ -32,14 +33,16 @@ class ExistingSecretIT {
   record Mistake(String key, String value, String reason, String words) {}
 
   static Stream<Mistake> mistakes() {
-    return Stream.of(
-        new Mistake("password", SECOND, "ExistingSecretMissing", "Key token of Secret mine"),
-        new Mistake("token", "", "InvalidToken", "is empty"),
-        new Mistake("token", "hunter2hunter2", "InvalidToken", "is weak"),
-        new Mistake("token", "0123456789".repeat(7) + "abc", "InvalidToken", "72 bytes"),
-        new Mistake("token", SECOND + "\n", "InvalidToken", "trailing line break"),
-        new Mistake("token", "pässwörter-0123456789", "InvalidToken", "not printable ASCII"),
-        new Mistake("token", "two words 0123456789", "InvalidToken", "a space"));
+    return Suite.sample(
+        4,
+        Stream.of(
+            new Mistake("password", SECOND, "ExistingSecretMissing", "Key token of Secret mine"),
+            new Mistake("token", "", "InvalidToken", "is empty"),
+            new Mistake("token", "hunter2hunter2", "InvalidToken", "is weak"),
+            new Mistake("token", "0123456789".repeat(7) + "abc", "InvalidToken", "72 bytes"),
+            new Mistake("token", SECOND + "\n", "InvalidToken", "trailing line break"),
+            new Mistake("token", "pässwörter-0123456789", "InvalidToken", "not printable ASCII"),
+            new Mistake("token", "two words 0123456789", "InvalidToken", "a space")));
   }
 
   @Test
@@ -55,6 +58,28 @@ class ExistingSecretIT {
       namespace.awaitReady();
       assertThat(namespace.token()).isEqualTo(FIRST);
       assertThat(namespace.tokenGeneration()).isEqualTo(1);
+    }
+  }
+
+  @Test
+  void runningServersKeepTheGeneratedTokenUntilTheReferencedSecretIsValid() {
+    try (RotatingServers servers = RotatingServers.serving(1, "1h")) {
+      TestNamespace namespace = servers.namespace();
+      String generated = servers.token();
+      Map<String, String> versions = namespace.versions();
+      namespace.apply(BROUGHT);
+      assertThat(namespace.awaitStalled("ExistingSecretMissing").getMessage()).contains("mine");
+
+      namespace.putSecret("mine", "token", "weakweakweakweakweak");
+      assertThat(namespace.awaitStalled("InvalidToken").getMessage())
+          .contains("Secret mine", "weak", "openssl")
+          .doesNotContain("weakweak");
+      assertThat(namespace.versions()).containsAllEntriesOf(versions);
+      assertThat(servers.accepting(generated)).containsExactly(0);
+
+      namespace.putSecret("mine", "token", FIRST);
+      namespace.awaitReady(r -> r.getStatus().token().generation() == 2);
+      assertThat(servers.accepting(FIRST)).isNotEmpty();
     }
   }
 

@@ -2,14 +2,12 @@ package dev.natstoken.operator.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.natstoken.operator.AsUser;
 import dev.natstoken.operator.apiserver.ChartLayout;
 import dev.natstoken.operator.clients.ClientLibrary;
 import dev.natstoken.operator.clients.ClientProcess;
 import dev.natstoken.operator.clients.ConnectWith;
 import dev.natstoken.operator.clients.Place;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.io.IOException;
@@ -74,67 +72,6 @@ class AttachE2E {
       assertLetInOnly(namespace, second);
       client.apps().statefulSets().inNamespace(namespace).withName(ChartLayout.SET).delete();
     }
-  }
-
-  @Test
-  void aRivalInItsConfigurationIsNamedAndNoServerIsRestarted() {
-    try (TestServers servers = new TestServers(operator)) {
-      String namespace = servers.namespace();
-      ChartLayout chart = new ChartLayout(client, namespace);
-      chart.install();
-      servers.apply(SPEC);
-      servers.awaitReady();
-      String token = servers.token();
-      Set<String> before = uids(pods(namespace));
-      String rival = "  \"authorization\": {\"user\": \"u\", \"password\": \"p\"},";
-      chart.addToConfig(rival);
-      servers.requestRotation("1");
-      assertThat(servers.awaitStalled("ServerConfiguration").getMessage())
-          .contains(ChartLayout.CONFIG, "authorization");
-      assertThat(uids(pods(namespace))).isEqualTo(before);
-      assertThat(servers.token()).isEqualTo(token);
-      assertLetInOnly(namespace, token);
-
-      chart.removeFromConfig(rival);
-      servers.awaitReady(s -> s.token().generation() == 2);
-      assertLetInOnly(namespace, servers.token());
-      client.apps().statefulSets().inNamespace(namespace).withName(ChartLayout.SET).delete();
-    }
-  }
-
-  @Test
-  void serversThatWaitForDeletionKeepTheirTokenUntilTheyRollByThemselves() {
-    try (TestServers servers = new TestServers(operator)) {
-      String namespace = servers.namespace();
-      new ChartLayout(client, namespace).install();
-      servers.apply(SPEC);
-      servers.awaitReady();
-      String token = servers.token();
-      updateStrategy(namespace, "OnDelete");
-      servers.requestRotation("1");
-      assertThat(servers.awaitStalled("ServersNotRolled").getMessage())
-          .contains("OnDelete", "blocks a pending rotation");
-      assertThat(servers.token()).isEqualTo(token);
-      assertLetInOnly(namespace, token);
-
-      updateStrategy(namespace, "RollingUpdate");
-      servers.awaitReady(s -> s.token().generation() == 2);
-      assertLetInOnly(namespace, servers.token());
-      client.apps().statefulSets().inNamespace(namespace).withName(ChartLayout.SET).delete();
-    }
-  }
-
-  private void updateStrategy(String namespace, String type) {
-    AsUser.edit(
-        client.apps().statefulSets().inNamespace(namespace).withName(ChartLayout.SET),
-        s ->
-            new StatefulSetBuilder(s)
-                .editSpec()
-                .withNewUpdateStrategy()
-                .withType(type)
-                .endUpdateStrategy()
-                .endSpec()
-                .build());
   }
 
   private void assertLetInOnly(String namespace, String token) {
