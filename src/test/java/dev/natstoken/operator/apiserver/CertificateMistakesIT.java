@@ -6,6 +6,7 @@ import static dev.natstoken.operator.apiserver.BroughtCertificates.TLS;
 import static dev.natstoken.operator.apiserver.BroughtCertificates.VERIFY;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.natstoken.operator.Suite;
 import dev.natstoken.operator.TestAuthority;
 import dev.natstoken.operator.TestAuthority.Request;
 import dev.natstoken.operator.TestCertificate;
@@ -39,46 +40,48 @@ class CertificateMistakesIT {
   }
 
   static Stream<Mistake> mistakes() {
-    return Stream.of(
-        new Mistake("TlsSecretMissing", "does not exist", TLS, hosts -> Map.of()),
-        new Mistake("TlsSecretMissing", "Key tls.key", TLS, hosts -> without(hosts, "tls.key")),
-        new Mistake("TlsSecretMissing", "Key tls.crt", TLS, hosts -> without(hosts, "tls.crt")),
-        new Mistake("InvalidCertificate", "ca.crt is miss", VERIFY, h -> without(h, "ca.crt")),
-        new Mistake(
-            "InvalidCertificate",
-            "tls.crt contains no PEM certificate",
-            TLS,
-            hosts -> with(hosts, "tls.crt", "garbage")),
-        new Mistake(
-            "InvalidCertificate",
-            "tls.key contains no PEM private key",
-            TLS,
-            hosts -> with(hosts, "tls.key", "garbage")),
-        new Mistake(
-            "InvalidCertificate",
-            "does not match the certificate",
-            TLS,
-            hosts -> with(hosts, "tls.key", issue(Request.of(hosts)).tlsKey())),
-        new Mistake(
-            "InvalidCertificate",
-            "does not chain to ca.crt",
-            TLS,
-            hosts -> with(hosts, "ca.crt", new TestAuthority("stranger").pem())),
-        new Mistake(
-            "InvalidCertificate",
-            "expired at",
-            TLS,
-            h -> issue(Request.of(h).until(Instant.now().minus(Duration.ofMinutes(5)))).data()),
-        new Mistake(
-            "InvalidCertificate",
-            "not valid for orders-nats.",
-            TLS,
-            hosts -> issue(Request.of(hosts[0])).data()),
-        new Mistake(
-            "InvalidCertificate",
-            "does not allow client authentication",
-            VERIFY,
-            h -> issue(Request.of(h).only(KeyPurposeId.id_kp_serverAuth)).data()));
+    return Suite.sample(
+        6,
+        Stream.of(
+            new Mistake("TlsSecretMissing", "does not exist", TLS, hosts -> Map.of()),
+            new Mistake("TlsSecretMissing", "Key tls.key", TLS, hosts -> without(hosts, "tls.key")),
+            new Mistake("TlsSecretMissing", "Key tls.crt", TLS, hosts -> without(hosts, "tls.crt")),
+            new Mistake("InvalidCertificate", "ca.crt is miss", VERIFY, h -> without(h, "ca.crt")),
+            new Mistake(
+                "InvalidCertificate",
+                "tls.crt contains no PEM certificate",
+                TLS,
+                hosts -> with(hosts, "tls.crt", "garbage")),
+            new Mistake(
+                "InvalidCertificate",
+                "tls.key contains no PEM private key",
+                TLS,
+                hosts -> with(hosts, "tls.key", "garbage")),
+            new Mistake(
+                "InvalidCertificate",
+                "does not match the certificate",
+                TLS,
+                hosts -> with(hosts, "tls.key", issue(Request.of(hosts)).tlsKey())),
+            new Mistake(
+                "InvalidCertificate",
+                "does not chain to ca.crt",
+                TLS,
+                hosts -> with(hosts, "ca.crt", new TestAuthority("stranger").pem())),
+            new Mistake(
+                "InvalidCertificate",
+                "expired at",
+                TLS,
+                h -> issue(Request.of(h).until(Instant.now().minus(Duration.ofMinutes(5)))).data()),
+            new Mistake(
+                "InvalidCertificate",
+                "not valid for orders-nats.",
+                TLS,
+                hosts -> issue(Request.of(hosts[0])).data()),
+            new Mistake(
+                "InvalidCertificate",
+                "does not allow client authentication",
+                VERIFY,
+                h -> issue(Request.of(h).only(KeyPurposeId.id_kp_serverAuth)).data())));
   }
 
   @ParameterizedTest

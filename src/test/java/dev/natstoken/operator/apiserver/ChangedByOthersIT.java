@@ -2,6 +2,7 @@ package dev.natstoken.operator.apiserver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.natstoken.operator.FullSuite;
 import dev.natstoken.operator.Reported;
 import dev.natstoken.operator.api.NatsTokenAuth;
 import dev.natstoken.operator.desired.Labels;
@@ -86,6 +87,7 @@ class ChangedByOthersIT {
   }
 
   @Test
+  @FullSuite
   void whoTakesBackEachWriteIsNamedAndAnsweredMoreRarely() {
     try (TestNamespace namespace = TestNamespace.serving(Map.of("replicas", 1), "1s")) {
       TestNamespace.await(EVENT)

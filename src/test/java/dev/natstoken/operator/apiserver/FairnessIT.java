@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.natstoken.operator.AsUser;
 import dev.natstoken.operator.FullSuite;
 import dev.natstoken.operator.InThread;
+import dev.natstoken.operator.Suite;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.time.Duration;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.TestReporter;
 class FairnessIT {
 
   private static final int BAD_RESOURCES = 100;
-  private static final int EDITS = 40;
+  private static final int EDITS = Suite.isFull() ? 40 : 10;
 
   /** How many edits the undisturbed operator may complete while one edit is overdue. */
   private static final int MAX_OVERTAKING_EDITS = 10;

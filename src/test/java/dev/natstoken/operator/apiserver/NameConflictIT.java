@@ -2,6 +2,7 @@ package dev.natstoken.operator.apiserver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.natstoken.operator.Suite;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
@@ -19,53 +20,55 @@ import org.junit.jupiter.params.provider.MethodSource;
 class NameConflictIT {
 
   static Stream<HasMetadata> foreign() {
-    return Stream.of(
-        secret(TestNamespace.TOKEN_SECRET),
-        secret(TestNamespace.ROUTES_SECRET),
-        service("orders-nats"),
-        service("orders-nats-headless"),
-        new StatefulSetBuilder()
-            .withNewMetadata()
-            .withName("orders-nats")
-            .endMetadata()
-            .withNewSpec()
-            .withReplicas(0)
-            .withServiceName("x")
-            .withNewSelector()
-            .addToMatchLabels("x", "y")
-            .endSelector()
-            .withNewTemplate()
-            .withNewMetadata()
-            .addToLabels("x", "y")
-            .endMetadata()
-            .withNewSpec()
-            .addNewContainer()
-            .withName("x")
-            .withImage("x")
-            .endContainer()
-            .endSpec()
-            .endTemplate()
-            .endSpec()
-            .build(),
-        new NetworkPolicyBuilder()
-            .withNewMetadata()
-            .withName("orders-nats")
-            .endMetadata()
-            .withNewSpec()
-            .withNewPodSelector()
-            .endPodSelector()
-            .endSpec()
-            .build(),
-        new PodDisruptionBudgetBuilder()
-            .withNewMetadata()
-            .withName("orders-nats")
-            .endMetadata()
-            .withNewSpec()
-            .withNewSelector()
-            .addToMatchLabels("x", "y")
-            .endSelector()
-            .endSpec()
-            .build());
+    return Suite.sample(
+        4,
+        Stream.of(
+            secret(TestNamespace.TOKEN_SECRET),
+            secret(TestNamespace.ROUTES_SECRET),
+            service("orders-nats"),
+            service("orders-nats-headless"),
+            new StatefulSetBuilder()
+                .withNewMetadata()
+                .withName("orders-nats")
+                .endMetadata()
+                .withNewSpec()
+                .withReplicas(0)
+                .withServiceName("x")
+                .withNewSelector()
+                .addToMatchLabels("x", "y")
+                .endSelector()
+                .withNewTemplate()
+                .withNewMetadata()
+                .addToLabels("x", "y")
+                .endMetadata()
+                .withNewSpec()
+                .addNewContainer()
+                .withName("x")
+                .withImage("x")
+                .endContainer()
+                .endSpec()
+                .endTemplate()
+                .endSpec()
+                .build(),
+            new NetworkPolicyBuilder()
+                .withNewMetadata()
+                .withName("orders-nats")
+                .endMetadata()
+                .withNewSpec()
+                .withNewPodSelector()
+                .endPodSelector()
+                .endSpec()
+                .build(),
+            new PodDisruptionBudgetBuilder()
+                .withNewMetadata()
+                .withName("orders-nats")
+                .endMetadata()
+                .withNewSpec()
+                .withNewSelector()
+                .addToMatchLabels("x", "y")
+                .endSelector()
+                .endSpec()
+                .build()));
   }
 
   @ParameterizedTest

@@ -2,6 +2,8 @@ package dev.natstoken.operator.apiserver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.natstoken.operator.FullSuite;
+import dev.natstoken.operator.Suite;
 import dev.natstoken.operator.api.NatsTokenAuth;
 import dev.natstoken.operator.desired.Names;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -29,10 +31,12 @@ class RestartsIT {
 
   /** Servers of all kinds of rotation: with an overlap, with a second server, without either. */
   static Stream<Map<String, Object>> specs() {
-    return Stream.of(
-        RotatingServers.spec(2, "1s"),
-        RotatingServers.spec(1, "1s"),
-        RotatingServers.spec(2, "0s"));
+    return Suite.sample(
+        3,
+        Stream.of(
+            RotatingServers.spec(2, "1s"),
+            RotatingServers.spec(1, "1s"),
+            RotatingServers.spec(2, "0s")));
   }
 
   @ParameterizedTest
@@ -62,6 +66,7 @@ class RestartsIT {
   }
 
   @Test
+  @FullSuite
   void serversThatSomebodyElseRunsMakeNoDifference() {
     try (Attached attached = Attached.serving();
         Reloading<ConfigMap> reloading = version(attached.namespace())) {
@@ -73,6 +78,7 @@ class RestartsIT {
 
   /** What makes the ConfigMap worth having: the Secret changes at each step. */
   @Test
+  @FullSuite
   void theSecretItselfWouldRestartThemSeveralTimes() {
     try (RotatingServers servers = RotatingServers.serving(2, "1s");
         Reloading<Secret> reloading =

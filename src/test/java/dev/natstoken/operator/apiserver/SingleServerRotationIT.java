@@ -2,6 +2,8 @@ package dev.natstoken.operator.apiserver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.natstoken.operator.FullSuite;
+import dev.natstoken.operator.Patience;
 import dev.natstoken.operator.Reported;
 import dev.natstoken.operator.TakesLong;
 import dev.natstoken.operator.api.NatsTokenAuth;
@@ -56,6 +58,7 @@ class SingleServerRotationIT {
   }
 
   @Test
+  @FullSuite
   void theSecondServerStaysUntilWhoeverReadTheSecretBeforeCanHaveReadItAgain() {
     try (RotatingServers servers = RotatingServers.serving(1, "1h")) {
       servers.request("1");
@@ -106,10 +109,10 @@ class SingleServerRotationIT {
         answering.createDispatcher(
             m -> answering.publish(m.getReplyTo(), "yes".getBytes(StandardCharsets.UTF_8)));
     dispatcher.subscribe("question");
-    answering.flush(Duration.ofSeconds(5));
+    answering.flush(Patience.LIMIT);
     TestNamespace.await("an answer")
         .until(() -> asking.request("question", null, Duration.ofMillis(200)) != null);
-    Message message = asking.request("question", null, Duration.ofSeconds(5));
+    Message message = asking.request("question", null, Patience.LIMIT);
     answering.closeDispatcher(dispatcher);
     return new String(message.getData(), StandardCharsets.UTF_8);
   }

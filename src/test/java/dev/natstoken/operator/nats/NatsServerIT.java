@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.natstoken.operator.FreePorts;
+import dev.natstoken.operator.Patience;
 import dev.natstoken.operator.nats.config.ConfigText;
 import dev.natstoken.operator.nats.config.GoldenConfigs;
 import dev.natstoken.operator.nats.probe.ServerProbe;
@@ -167,7 +168,7 @@ class NatsServerIT {
     try (var server = RunningServer.start(program, folder, texts);
         var client = server.connect()) {
       client.publish("orders.new", new byte[0]);
-      client.flush(Duration.ofSeconds(5));
+      client.flush(Patience.LIMIT);
       assertThat(folder.resolve("server.log"))
           .content()
           .contains("orders.new", "CONNECT")
@@ -216,7 +217,7 @@ class NatsServerIT {
       Dispatcher echo =
           receiver.createDispatcher(m -> receiver.publish(m.getReplyTo(), m.getData()));
       echo.subscribe("echo");
-      receiver.flush(Duration.ofSeconds(5));
+      receiver.flush(Patience.LIMIT);
       Awaitility.await()
           .until(() ->
               sender.request("echo", "hi".getBytes(StandardCharsets.UTF_8), Duration.ofSeconds(1))

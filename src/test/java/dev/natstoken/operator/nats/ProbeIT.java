@@ -3,6 +3,7 @@ package dev.natstoken.operator.nats;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.natstoken.operator.FreePorts;
+import dev.natstoken.operator.Patience;
 import dev.natstoken.operator.nats.config.AuthorizationConfig;
 import dev.natstoken.operator.nats.config.GoldenConfigs;
 import dev.natstoken.operator.nats.probe.ClientConnection;
@@ -193,6 +194,7 @@ class ProbeIT {
 
   private static Options.Builder options(String url) {
     return Options.builder()
+        .connectionTimeout(Patience.LIMIT)
         .server(url)
         .noReconnect()
         .token(GoldenConfigs.TOKEN.value().toCharArray())

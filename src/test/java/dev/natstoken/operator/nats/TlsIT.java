@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.natstoken.operator.FreePorts;
+import dev.natstoken.operator.Patience;
 import dev.natstoken.operator.TestAuthority;
 import dev.natstoken.operator.TestAuthority.Request;
 import dev.natstoken.operator.TestCertificate;
@@ -38,6 +39,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** What real servers do with our TLS. */
 @Tag("nats")
 class TlsIT {
+
+  /** jnats reports a rejected connection only after its timeout. */
+  private static final Duration REJECTION_TIMEOUT = Duration.ofSeconds(5);
 
   private static final TestAuthority STRANGER = new TestAuthority("stranger");
 
@@ -116,17 +120,17 @@ class TlsIT {
     TlsLogin distrust = TlsLogin.to(TlsServers.read(STRANGER.issue("localhost")), "localhost");
     try (RunningServer server = RunningServer.start(program, folder, texts)) {
       int port = server.endpoint().clientPort();
-      connect("tls://localhost:" + port, Optional.of(trust), true).close();
-      connect("wss://localhost:" + websocket, Optional.of(trust), true).close();
+      connect("tls://localhost:" + port, Optional.of(trust), true, Patience.LIMIT).close();
+      connect("wss://localhost:" + websocket, Optional.of(trust), true, Patience.LIMIT).close();
       for (String url : List.of("tls://localhost:" + port, "wss://localhost:" + websocket)) {
-        assertThatThrownBy(() -> connect(url, Optional.of(distrust), true))
+        assertThatThrownBy(() -> connect(url, Optional.of(distrust), true, REJECTION_TIMEOUT))
             .as(url)
             .isInstanceOf(IOException.class);
-        assertThatThrownBy(() -> connect(url, Optional.of(trust), false))
+        assertThatThrownBy(() -> connect(url, Optional.of(trust), false, REJECTION_TIMEOUT))
             .as(url)
             .isInstanceOf(IOException.class);
         String plain = url.replace("tls:", "nats:").replace("wss:", "ws:");
-        assertThatThrownBy(() -> connect(plain, Optional.empty(), true))
+        assertThatThrownBy(() -> connect(plain, Optional.empty(), true, REJECTION_TIMEOUT))
             .as(plain)
             .isInstanceOf(IOException.class);
       }
@@ -269,13 +273,14 @@ class TlsIT {
         .withListeners(FreePorts.next(), FreePorts.next(), FreePorts.next());
   }
 
-  private static Connection connect(String url, Optional<TlsLogin> tls, boolean withToken)
+  private static Connection connect(
+      String url, Optional<TlsLogin> tls, boolean withToken, Duration timeout)
       throws IOException, InterruptedException {
     Options.Builder options =
         Options.builder()
             .server(url)
             .sslContext(tls.map(TlsLogin::context).orElse(null))
-            .connectionTimeout(Duration.ofSeconds(5))
+            .connectionTimeout(timeout)
             .noReconnect()
             .errorListener(new ErrorListener() {});
     if (withToken) {

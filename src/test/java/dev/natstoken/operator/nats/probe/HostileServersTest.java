@@ -135,7 +135,10 @@ class HostileServersTest {
         StandIn hanging = StandIn.with(StandIn.trickles(begins));
         StandIn page = StandIn.with(StandIn.page("200 OK", GOOD_PAGE))) {
       int monitor = web ? hanging.port() : page.port();
-      Future<?> patient = others.submit(() -> Probing.probe(probe, hanging.port(), monitor));
+      Limits anHour = new Limits(Duration.ofHours(1), Login.LIMITS.bytes());
+      Future<?> patient =
+          others.submit(
+              () -> Probing.probe(new ServerProbe(anHour, anHour), hanging.port(), monitor));
       Probing.probe(web ? hurried : hurriedAtLogins, hanging.port(), monitor);
       assertThat(patient.isDone()).as("one with all its time is through").isFalse();
     }
