@@ -16,7 +16,7 @@ public final class HelpfulMessage {
       Pattern.compile(
           "(?:[.;:]|\\bor|\\),) (?i:add|change|check|convert|create|delete|fix|generate|increase"
               + "|mount|put|recreate|remove|rename|renew|restore|scale|see|set|shorten|store"
-              + "|use|wait)\\b");
+              + "|take|use|wait)\\b");
 
   private HelpfulMessage() {}
 
