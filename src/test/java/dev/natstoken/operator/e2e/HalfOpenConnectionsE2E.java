@@ -2,6 +2,7 @@ package dev.natstoken.operator.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.natstoken.operator.FullSuite;
 import io.fabric8.kubernetes.api.model.HTTPGetAction;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
  * Somebody whom no policy keeps from the operator's pod opens connections and says next to nothing.
  */
 @EndToEnd
+@FullSuite
 class HalfOpenConnectionsE2E {
 
   /** Less than kubelet's. */
