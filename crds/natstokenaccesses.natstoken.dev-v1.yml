@@ -18,67 +18,68 @@ spec:
   scope: Namespaced
   versions:
   - additionalPrinterColumns:
-    - description: The NatsTokenAuth whose token is asked for.
+    - description: Name of the referenced NatsTokenAuth.
       jsonPath: .spec.authRef.name
       name: Auth
       type: string
-    - description: Its namespace.
+    - description: Namespace of the referenced NatsTokenAuth.
       jsonPath: .spec.authRef.namespace
       name: Auth-Namespace
       type: string
-    - description: The Secret of this namespace that has the token.
+    - description: Secret in this namespace that contains the token.
       jsonPath: .status.binding.name
       name: Secret
       type: string
-    - description: Number of the token in that Secret.
+    - description: Generation of the token in the Secret.
       jsonPath: .status.tokenGeneration
       name: Token
       type: integer
-    - description: Whether that Secret has the published token.
+    - description: Whether the Secret contains the published token.
       jsonPath: .status.conditions[?(@.type=="Ready")].status
       name: Ready
       type: string
-    - description: Why Ready is as it is.
+    - description: Reason of the Ready condition.
       jsonPath: .status.conditions[?(@.type=="Ready")].reason
       name: Reason
       type: string
-    - description: Since when the resource has existed.
+    - description: Time since the resource was created.
       jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: 'The wish of a namespace for the token of a NatsTokenAuth, mostly
-          of another one: a Secret with the same content, for as long as the owner
-          allows it.'
+        description: Copies the token of a NatsTokenAuth into a Secret in this namespace,
+          for as long as the NatsTokenAuth allows it.
         properties:
           spec:
-            description: The token that you want, and the Secret that is to hold it.
+            description: The source NatsTokenAuth and the Secret to create.
             properties:
               annotations:
                 additionalProperties:
                   maxLength: 4096
                   type: string
-                description: Further annotations of the Secret, up to 32, with up
-                  to 16384 characters together.
+                description: Up to 32 additional annotations for the Secret, with
+                  at most 16384 characters in total.
                 maxProperties: 32
                 nullable: true
                 type: object
                 x-kubernetes-validations:
-                - message: 'a key must be a valid label or annotation key and none
-                    of the operator''s own: app.kubernetes.io/name, instance and managed-by,
-                    and natstoken.dev/*'
+                - message: 'a key must be a valid label or annotation key and must
+                    not be reserved: app.kubernetes.io/name, app.kubernetes.io/instance,
+                    app.kubernetes.io/managed-by, controller-revision-hash, natstoken.dev/*'
                   rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
                     && !k.startsWith('natstoken.dev/') && !(k in ['app.kubernetes.io/name',
                     'app.kubernetes.io/instance', 'app.kubernetes.io/managed-by',
                     'controller-revision-hash']))
-                - message: all annotations together may have up to 16384 characters
+                - message: annotation keys and values must not exceed 16384 characters
+                    in total
                   rule: '[self.map(k, size(k) + size(self[k]))].all(sizes, sizes.sum()
                     <= 16384)'
               authRef:
-                description: The NatsTokenAuth whose token is wanted. Its owner must
-                  name this namespace in spec.allowedNamespaces there.
+                description: The NatsTokenAuth whose token is copied. Its spec.allowedNamespaces
+                  must allow this namespace, even if both resources are in the same
+                  namespace.
                 properties:
                   name:
                     description: Name of the NatsTokenAuth.
@@ -101,28 +102,28 @@ spec:
                   maxLength: 63
                   pattern: ^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$
                   type: string
-                description: Further labels of the Secret, up to 32. The operator's
-                  own cannot be changed.
+                description: Up to 32 additional labels for the Secret. The operator's
+                  labels cannot be overridden.
                 maxProperties: 32
                 nullable: true
                 type: object
                 x-kubernetes-validations:
-                - message: 'a key must be a valid label or annotation key and none
-                    of the operator''s own: app.kubernetes.io/name, instance and managed-by,
-                    and natstoken.dev/*'
+                - message: 'a key must be a valid label or annotation key and must
+                    not be reserved: app.kubernetes.io/name, app.kubernetes.io/instance,
+                    app.kubernetes.io/managed-by, controller-revision-hash, natstoken.dev/*'
                   rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
                     && !k.startsWith('natstoken.dev/') && !(k in ['app.kubernetes.io/name',
                     'app.kubernetes.io/instance', 'app.kubernetes.io/managed-by',
                     'controller-revision-hash']))
               paused:
-                description: While true the Secret is not made, changed or repaired;
-                  false by default. It still goes when its owner no longer allows
-                  it.
+                description: 'Stops the operator from creating, updating or repairing
+                  the Secret. The Secret is still deleted if the NatsTokenAuth no
+                  longer allows this namespace. Default: false.'
                 type: boolean
               secretName:
-                description: Name of the Secret that is made in the namespace of this
-                  resource; the name of this resource if absent. A Secret of that
-                  name that exists already is left alone.
+                description: 'Name of the Secret to create in this namespace. An unrelated
+                  Secret with the same name is not overwritten. Default: the name
+                  of this resource.'
                 maxLength: 245
                 minLength: 1
                 pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
@@ -131,29 +132,32 @@ spec:
                 additionalProperties:
                   maxLength: 8192
                   type: string
-                description: Further keys of the Secret, up to 32, each with its text,
-                  in which {{token}}, {{servers}}, {{url}}, {{host}}, {{port}} and
-                  {{ca}} stand for what the Secret has under token, servers, url,
-                  host, port and ca.crt. Up to 16384 characters together, and 256
-                  KiB when filled in.
+                description: Up to 32 additional Secret keys, each with a template
+                  for its value. The placeholders {{token}}, {{servers}}, {{url}},
+                  {{host}} and {{port}} expand to the Secret keys of the same name,
+                  and {{ca}} to ca.crt. Limited to 16384 characters in total, and
+                  to 256 KiB after expansion.
                 maxProperties: 32
                 nullable: true
                 type: object
                 x-kubernetes-validations:
-                - message: all keys and texts together may have up to 16384 characters
+                - message: template keys and values must not exceed 16384 characters
+                    in total
                   rule: '[self.map(k, size(k) + size(self[k]))].all(sizes, sizes.sum()
                     <= 16384)'
-                - message: 'a key must be one of a Secret: up to 253 letters, digits,
-                    ''-'', ''_'' and ''.'''
+                - message: 'each key must be a valid Secret key: at most 253 letters,
+                    digits, ''-'', ''_'' and ''.'', not equal to ''.'' and not starting
+                    with ''..'''
                   rule: self.all(k, size(k) <= 253 && k.matches('^[-._a-zA-Z0-9]+$')
                     && k != '.' && !k.startsWith('..'))
-                - message: 'a key must be none of those that the Secret has anyway:
-                    type, provider, host, port, servers, url, uri, ca.crt, token,
-                    next-token and previous-token'
+                - message: the keys type, provider, host, port, servers, url, uri,
+                    ca.crt, token, next-token and previous-token are reserved Secret
+                    keys. Choose another key
                   rule: self.all(k, !(k in ['type', 'provider', 'host', 'port', 'servers',
                     'url', 'uri', 'ca.crt', 'token', 'next-token', 'previous-token']))
-                - message: a text may have {{token}}, {{servers}}, {{url}}, {{host}},
-                    {{port}} and {{ca}}, and no other pair of opening braces
+                - message: a template contains an unknown or unclosed placeholder.
+                    Use only {{token}}, {{servers}}, {{url}}, {{host}}, {{port}} and
+                    {{ca}}
                   rule: self.all(k, self[k].matches('^([^{]|[{][^{]|[{][{](token|servers|url|host|port|ca)[}][}])*[{]?$'))
             required:
             - authRef
@@ -161,37 +165,39 @@ spec:
           status:
             default:
               observedGeneration: -1
-            description: What became of the wish. Names no token and no hash.
+            description: Observed state of the copied Secret. Contains no token or
+              hash.
             properties:
               binding:
-                description: 'Service Binding: the Secret that clients bind to; absent
-                  while there is none.'
+                description: The Secret that workloads bind to through Service Binding.
+                  Unset if there is no Secret.
                 properties:
                   name:
                     description: Name of the Secret.
                     type: string
                 type: object
               conditions:
-                description: Ready, Reconciling and Stalled, after kstatus, and Paused.
+                description: The Ready, Reconciling, Stalled and Paused conditions,
+                  which follow kstatus conventions.
                 items:
                   properties:
                     lastTransitionTime:
-                      description: Since when it has been so (UTC, RFC 3339).
+                      description: Time of the last status change (UTC, RFC 3339).
                       type: string
                     message:
-                      description: Why, in a sentence for people.
+                      description: Human-readable explanation of the condition.
                       type: string
                     observedGeneration:
-                      description: The metadata.generation that it speaks of.
+                      description: The metadata.generation that this condition describes.
                       type: integer
                     reason:
-                      description: Why, in one word for programs.
+                      description: Machine-readable cause of the condition's status.
                       type: string
                     status:
                       description: True, False or Unknown.
                       type: string
                     type:
-                      description: What the condition is about, such as Ready.
+                      description: Condition type, such as Ready.
                       type: string
                   required:
                   - type
@@ -202,11 +208,11 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               observedGeneration:
-                description: The metadata.generation that this status speaks of.
+                description: The metadata.generation that this status describes.
                 type: integer
               tokenGeneration:
-                description: Number of the token in the Secret, as in status.token.generation
-                  of the NatsTokenAuth; absent without the Secret.
+                description: Generation of the token in the Secret; compare with status.token.generation
+                  of the NatsTokenAuth. Unset if there is no Secret.
                 type: integer
             type: object
           metadata:
@@ -219,8 +225,9 @@ spec:
         type: object
         x-kubernetes-validations:
         - fieldPath: .metadata.name
-          message: 'metadata.name must contain only lower-case letters, digits and
-            ''-'', and have at most 63 characters: it becomes a label of the Secret'
+          message: 'metadata.name must contain only lowercase letters, digits and
+            ''-'', and have at most 63 characters: it is used as a label value on
+            the Secret'
           rule: self.metadata.name.matches('^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$')
     served: true
     storage: true

@@ -18,57 +18,57 @@ spec:
   scope: Namespaced
   versions:
   - additionalPrinterColumns:
-    - description: Servers that are ready on the newest configuration, of those that
-        there should be.
+    - description: Number of ready, up-to-date servers out of the desired number.
       jsonPath: .status.servers
       name: Servers
       type: string
-    - description: Whether clients are served as the newest spec says.
+    - description: Whether the servers are serving clients with the current spec.
       jsonPath: .status.conditions[?(@.type=="Ready")].status
       name: Ready
       type: string
-    - description: Whether every server was seen to let in the token and nobody else.
+    - description: Whether every server was verified to accept the token and reject
+        a wrong or missing one.
       jsonPath: .status.conditions[?(@.type=="Verified")].status
       name: Verified
       type: string
-    - description: 'Why Ready is as it is: Serving, a phase of a rotation, or what
-        is wrong.'
+    - description: 'Reason of the Ready condition: Serving, a rotation phase or a
+        problem.'
       jsonPath: .status.conditions[?(@.type=="Ready")].reason
       name: Phase
       type: string
-    - description: Number of the published token; it grows by one with every new one.
+    - description: Generation of the published token.
       jsonPath: .status.token.generation
       name: Token
       type: integer
-    - description: 'In an overlap: clients that are connected with the former token.'
+    - description: Number of connections that use the previous token during an overlap.
       jsonPath: .status.rotation.previousTokenConnections
       name: Old-Conns
       type: integer
-    - description: Version of nats-server that was rolled out last.
+    - description: The nats-server version of the last completed rollout.
       jsonPath: .status.version
       name: Version
       priority: 1
       type: string
-    - description: The Secret from which clients take the token.
+    - description: Secret from which clients read the token.
       jsonPath: .status.token.secretName
       name: Secret
       priority: 1
       type: string
-    - description: When the next scheduled rotation begins.
+    - description: Start time of the next scheduled rotation.
       jsonPath: .status.token.nextRotationAt
       name: Next-Rotation
       priority: 1
       type: string
-    - description: Whether spec.paused keeps the operator from acting.
+    - description: Whether reconciliation is paused by spec.paused.
       jsonPath: .spec.paused
       name: Paused
       priority: 1
       type: boolean
-    - description: Since when the resource has existed.
+    - description: Time since the resource was created.
       jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
-    - description: What Ready says in a sentence.
+    - description: Message of the Ready condition.
       jsonPath: .status.conditions[?(@.type=="Ready")].message
       name: Message
       priority: 1
@@ -76,22 +76,23 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: A set of NATS servers that lets in the holders of one token and
-          nobody else.
+        description: Deploys NATS servers with token authentication and rotates their
+          token.
         properties:
           spec:
-            description: What you want; every field is optional.
+            description: Desired state of the NATS servers and their token. An empty
+              spec is valid.
             nullable: true
             properties:
               allowedNamespaces:
-                description: Other namespaces that get the token when a NatsTokenAccess
-                  there asks for it; none if absent. Where networkPolicy.clients names
-                  who may connect, these may, too. A namespace that is taken out loses
-                  its Secret at once, and with the next rotation the token.
+                description: 'Namespaces that can obtain the token with a NatsTokenAccess.
+                  The NetworkPolicy also allows them to connect if networkPolicy.clients
+                  is set. Removing a namespace deletes its copy of the Secret, but
+                  the token stays valid until it is rotated or revoked. Default: none.'
                 nullable: true
                 properties:
                   names:
-                    description: Namespaces by their names, up to 64.
+                    description: Names of up to 64 allowed namespaces.
                     items:
                       maxLength: 63
                       minLength: 1
@@ -101,7 +102,8 @@ spec:
                     nullable: true
                     type: array
                   selector:
-                    description: Namespaces by their labels.
+                    description: Allows namespaces by label, in addition to those
+                      in names. Must not be empty.
                     nullable: true
                     properties:
                       matchLabels:
@@ -109,8 +111,9 @@ spec:
                           maxLength: 63
                           pattern: ^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$
                           type: string
-                        description: Labels that a namespace must have, all of them.
-                          Whoever may label namespaces then decides.
+                        description: Labels that a namespace must all have. Anyone
+                          who can set these labels on a namespace can give it access
+                          to the token.
                         maxProperties: 8
                         nullable: true
                         type: object
@@ -119,14 +122,13 @@ spec:
                           rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))
                     type: object
                     x-kubernetes-validations:
-                    - message: 'allowedNamespaces.selector needs at least one label
-                        in matchLabels: all namespaces cannot be allowed by leaving
-                        it empty'
+                    - message: allowedNamespaces.selector requires at least one label
+                        in matchLabels. Add a label or remove the selector
                       rule: has(self.matchLabels) && size(self.matchLabels) > 0
                 type: object
               authTimeout:
-                description: How long a client may take to present its token, in seconds
-                  such as 5s (the default). Between 1s and 60s.
+                description: 'Time that a client has to authenticate after connecting,
+                  in whole seconds from 1s to 60s. Default: 5s.'
                 maxLength: 3
                 pattern: ^[1-9][0-9]?s$
                 type: string
@@ -135,11 +137,11 @@ spec:
                   rule: '!self.matches(''^[0-9]+s$'') || int(self.replace(''s'', ''''))
                     <= 60'
               clusterDomain:
-                description: Domain of the Kubernetes cluster, cluster.local as a
-                  rule. With it clients are told full names, which end in .svc.cluster.local,
-                  for resolvers that complete none with so many dots, as in Alpine.
-                  A certificate of tls needs these names as well. A change of it restarts
-                  the servers one by one.
+                description: 'DNS domain of the Kubernetes cluster, usually cluster.local.
+                  If set, clients receive fully qualified server names, which some
+                  resolvers require, such as Alpine''s. The TLS certificate must then
+                  include these names. A change triggers a rolling update. Default:
+                  names end in .svc.'
                 maxLength: 64
                 pattern: ^([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?\.)*[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
                 type: string
@@ -148,42 +150,40 @@ spec:
                   maxLength: 63
                   pattern: ^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$
                   type: string
-                description: Further labels of everything that is made for this resource,
-                  up to 32, except for PersistentVolumeClaims, whose labels could
-                  not follow. The operator's own cannot be changed; pod.labels and
-                  service.labels win over these. A change of them restarts the servers
-                  one by one.
+                description: Up to 32 additional labels for all objects created for
+                  this resource, except PersistentVolumeClaims. Labels in pod.labels
+                  and service.labels take precedence. The operator's labels cannot
+                  be overridden. A change triggers a rolling update.
                 maxProperties: 32
                 nullable: true
                 type: object
                 x-kubernetes-validations:
-                - message: 'a key must be a valid label or annotation key and none
-                    of the operator''s own: app.kubernetes.io/name, instance and managed-by,
-                    and natstoken.dev/*'
+                - message: 'a key must be a valid label or annotation key and must
+                    not be reserved: app.kubernetes.io/name, app.kubernetes.io/instance,
+                    app.kubernetes.io/managed-by, controller-revision-hash, natstoken.dev/*'
                   rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
                     && !k.startsWith('natstoken.dev/') && !(k in ['app.kubernetes.io/name',
                     'app.kubernetes.io/instance', 'app.kubernetes.io/managed-by',
                     'controller-revision-hash']))
               image:
-                description: Where the server image comes from.
+                description: Container image settings for the servers.
                 nullable: true
                 properties:
                   digest:
-                    description: Digest that pins the image, such as sha256:…; the
-                      tag then is only a hint for people.
+                    description: 'Digest that pins the image: sha256: followed by
+                      64 hexadecimal digits. Takes precedence over the tag.'
                     pattern: ^sha256:[a-f0-9]{64}$
                     type: string
                   pullPolicy:
-                    description: When the kubelet pulls the image, IfNotPresent by
-                      default.
+                    description: 'Image pull policy. Default: IfNotPresent.'
                     enum:
                     - Always
                     - IfNotPresent
                     - Never
                     type: string
                   pullSecrets:
-                    description: Names of up to 8 Secrets of this namespace with which
-                      the image is pulled.
+                    description: Up to 8 Secrets in this namespace that contain registry
+                      credentials.
                     items:
                       properties:
                         name:
@@ -199,60 +199,64 @@ spec:
                     nullable: true
                     type: array
                   repository:
-                    description: Repository of the image without a tag, the operator's
-                      own default (nats) if absent.
+                    description: 'Image repository, without a tag. Default: the repository
+                      configured in the operator, normally nats.'
                     maxLength: 255
                     minLength: 1
                     pattern: ^[a-z0-9]+([._:/-][a-z0-9]+|__[a-z0-9]+)*$
                     type: string
                     x-kubernetes-validations:
-                    - message: 'image.repository takes no tag: the tag is spec.version'
+                    - message: image.repository must not include a tag. Set the tag
+                        in spec.version
                       rule: '!self.matches('':[^/]*$'')'
                 type: object
               jetstream:
-                description: 'What the servers store (JetStream): nothing if absent.
-                  Cannot be added or taken away later; meanwhile replicas cannot be
-                  lowered, and one server stays one.'
+                description: 'Enables JetStream persistence. Requires memoryStore,
+                  fileStore or both. Cannot be added or removed after creation, and
+                  restricts changes to replicas. Default: disabled.'
                 nullable: true
                 properties:
                   domain:
-                    description: JetStream domain (domain), which tells these servers
-                      from those of leaf nodes. Cannot change.
+                    description: 'JetStream domain (domain), which distinguishes these
+                      servers from leaf nodes that also run JetStream. Immutable.
+                      Default: none.'
                     maxLength: 32
                     pattern: ^[A-Za-z0-9][-_A-Za-z0-9]*$
                     type: string
                   fileStore:
-                    description: Streams on disk, on one PersistentVolumeClaim per
-                      server; none if absent. Cannot be added or taken away later.
+                    description: 'Storage for file-based streams, on one PersistentVolumeClaim
+                      (PVC) per server. Cannot be added or removed after creation.
+                      Default: disabled.'
                     nullable: true
                     properties:
                       maxSize:
-                        description: 'Most disk that the streams of one server may
-                          take (max_file_store), such as 8Gi. Nine tenths of the claim
-                          by default: file system and JetStream''s own records need
-                          the rest.'
+                        description: 'Maximum disk space for streams on each server
+                          (max_file_store), from 1Mi to pvc.size. Default: 90% of
+                          the PVC size, which leaves space for file system and JetStream
+                          metadata.'
                         maxLength: 8
                         pattern: ^[1-9][0-9]{0,5}(Mi|Gi|Ti|M|G|T)$
                         type: string
                         x-kubernetes-validations:
-                        - message: jetstream.fileStore.maxSize must be 1Mi or more
+                        - message: jetstream.fileStore.maxSize must be at least 1Mi
                           rule: '!self.matches(''^[1-9][0-9]{0,5}(Mi|Gi|Ti|M|G|T)$'')
                             || quantity(self).compareTo(quantity(''1Mi'')) >= 0'
                       pvc:
-                        description: The PersistentVolumeClaim of each server.
+                        description: Settings for each server's PersistentVolumeClaim
+                          (PVC).
                         properties:
                           deletionPolicy:
-                            description: Whether the claims, and with them the data,
-                              stay when this resource is deleted (Retain, the default)
-                              or go with it (Delete).
+                            description: 'Whether the PVCs and their data are kept
+                              (Retain) or deleted (Delete) when this resource is deleted.
+                              Default: Retain.'
                             enum:
                             - Delete
                             - Retain
                             type: string
                           size:
-                            description: 'Size of each claim, such as 10Gi: 16Mi to
-                              64Ti. It can grow where the storage class allows that,
-                              and never shrinks.'
+                            description: Size of each PVC, from 16Mi to 64Ti. Can
+                              be increased if the storage class supports volume expansion.
+                              Cannot be decreased below status.claimSize.
                             maxLength: 8
                             pattern: ^[1-9][0-9]{0,5}(Mi|Gi|Ti|M|G|T)$
                             type: string
@@ -264,8 +268,8 @@ spec:
                                 0 && quantity(self).compareTo(quantity(''64Ti''))
                                 <= 0)'
                           storageClassName:
-                            description: Storage class of the claims, the default
-                              one if absent. Cannot change.
+                            description: 'StorageClass of the PVCs. Immutable. Default:
+                              the cluster''s default StorageClass.'
                             maxLength: 253
                             minLength: 1
                             pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
@@ -275,7 +279,9 @@ spec:
                         type: object
                         x-kubernetes-validations:
                         - message: 'jetstream.fileStore.pvc.storageClassName cannot
-                            change: the claims exist'
+                            change: the storage class of a PVC is immutable. Create
+                            a NatsTokenAuth with a different name, so that no PVC
+                            is reused, and migrate the streams and clients'
                           rule: '(has(self.storageClassName) ? self.storageClassName
                             : '''') == (has(oldSelf.storageClassName) ? oldSelf.storageClassName
                             : '''')'
@@ -283,19 +289,20 @@ spec:
                     - pvc
                     type: object
                     x-kubernetes-validations:
-                    - message: jetstream.fileStore.maxSize must not be more than pvc.size
+                    - message: jetstream.fileStore.maxSize must not exceed pvc.size.
+                        Decrease maxSize or increase pvc.size
                       rule: '!has(self.maxSize) || !self.maxSize.matches(''^[1-9][0-9]{0,5}(Mi|Gi|Ti|M|G|T)$'')
                         || !self.pvc.size.matches(''^[1-9][0-9]{0,5}(Mi|Gi|Ti|M|G|T)$'')
                         || quantity(self.maxSize).compareTo(quantity(self.pvc.size))
                         <= 0'
                   memoryStore:
-                    description: Streams in memory; none if absent.
+                    description: 'Storage for in-memory streams. Default: disabled.'
                     nullable: true
                     properties:
                       maxSize:
-                        description: 'Most memory that the streams of one server may
-                          take (max_memory_store), such as 256Mi: 1Mi to 1Ti. Less
-                          than the memory limit in pod.resources, if there is one.'
+                        description: Maximum memory for streams on each server (max_memory_store),
+                          from 1Mi to 1Ti. Must be less than the memory limit in pod.resources,
+                          if set.
                         maxLength: 8
                         pattern: ^[1-9][0-9]{0,5}(Mi|Gi|Ti|M|G|T)$
                         type: string
@@ -309,11 +316,11 @@ spec:
                     - maxSize
                     type: object
                   syncInterval:
-                    description: 'How often streams on disk are forced to it (sync_interval):
-                      1s to 1h, nats-server''s 2m if absent, or always, before each
-                      message is acknowledged. What is younger is lost when the machines
-                      of most servers stop without warning at once; a server that
-                      is killed loses nothing. always costs much of the throughput.'
+                    description: 'How often file-based streams are flushed to disk
+                      (sync_interval): 1s to 1h, or always. Unflushed messages survive
+                      a server crash, but can be lost if the nodes of most replicas
+                      fail at once. The value always flushes each message before acknowledging
+                      it, which greatly reduces throughput. Default: 2m.'
                     maxLength: 7
                     pattern: ^(always|[1-9][0-9]{0,5}[smh])$
                     type: string
@@ -325,37 +332,37 @@ spec:
                         duration('1h'))
                 type: object
                 x-kubernetes-validations:
-                - message: 'jetstream needs a memoryStore, a fileStore, or both: it
-                    would have nowhere to store'
+                - message: jetstream requires storage. Set memoryStore, fileStore
+                    or both
                   rule: has(self.memoryStore) || has(self.fileStore)
                 - message: 'jetstream.domain cannot change: it is part of the subjects
-                    that clients and other servers use'
+                    that clients and other servers use. Create a NatsTokenAuth with
+                    a different name, so that no PVC is reused, and migrate the streams
+                    and clients'
                   rule: '(has(self.domain) ? self.domain : '''') == (has(oldSelf.domain)
                     ? oldSelf.domain : '''')'
               leafNodes:
-                description: The listener for leaf nodes.
+                description: 'Leaf node listener settings. Default: disabled.'
                 nullable: true
                 properties:
                   enabled:
-                    description: 'Whether other NATS servers may join as leaf nodes,
-                      on port 7422. They need the same token as clients, in the URL
-                      of their remote: nats-leaf://TOKEN@HOST:7422, and TLS if tls
-                      is set.'
+                    description: Accepts leaf node connections on port 7422. A leaf
+                      node passes the client token in its remote URL, nats-leaf://TOKEN@HOST:7422,
+                      and must use TLS if spec.tls is set.
                     type: boolean
                 required:
                 - enabled
                 type: object
               limits:
-                description: Limits of each server. An absent one is nats-server's
-                  own default.
+                description: Connection, message and shutdown limits of each server.
                 nullable: true
                 properties:
                   lameDuckDuration:
-                    description: 'Over how long a stopping server sends its clients
-                      to the others (lame_duck_duration): 30s, the default, to 1h.
-                      The pod''s termination grace period is 30s longer. A longer
-                      one spreads the reconnects of many clients and makes every roll
-                      slower.'
+                    description: 'Period over which a terminating server closes its
+                      client connections (lame_duck_duration), from 30s to 1h. A longer
+                      period spreads out reconnections but slows rolling updates.
+                      The pod''s termination grace period is 30s longer. Default:
+                      30s.'
                     maxLength: 7
                     pattern: ^[1-9][0-9]{0,5}(s|m|h)$
                     type: string
@@ -364,50 +371,49 @@ spec:
                       rule: '!self.matches(''^[1-9][0-9]{0,5}(s|m|h)$'') || (duration(self)
                         >= duration(''30s'') && duration(self) <= duration(''1h''))'
                   lameDuckGracePeriod:
-                    description: How long the clients of a stopping server may leave
-                      by themselves before they are sent away (lame_duck_grace_period),
-                      5s by default. Shorter than lameDuckDuration, of which it is
-                      a part.
+                    description: 'How long a terminating server waits before it starts
+                      closing client connections (lame_duck_grace_period). Counts
+                      toward lameDuckDuration and must be shorter. Default: 5s.'
                     maxLength: 7
                     pattern: ^[1-9][0-9]{0,5}(s|m|h)$
                     type: string
                   maxConnections:
-                    description: Most client connections of one server (max_connections),
-                      nats-server's 65,536 if absent. The operator's proof needs one
-                      of them.
+                    description: 'Maximum number of client connections per server
+                      (max_connections), from 1 to 1000000. The operator needs a free
+                      connection to verify the token. Default: 65536.'
                     maximum: 1000000
                     minimum: 1
                     type: integer
                   maxControlLine:
-                    description: 'Longest protocol line in bytes, which bounds subject
-                      and queue names together (max_control_line): 4 KiB, nats-server''s
-                      own if absent, to 1 MiB.'
+                    description: 'Maximum length of a protocol line in bytes (max_control_line),
+                      from 4 KiB to 1 MiB. Limits the combined length of subject and
+                      queue names. Default: 4 KiB.'
                     maximum: 1048576
                     minimum: 4096
                     type: integer
                   maxPayload:
-                    description: 'Largest message payload in bytes (max_payload):
-                      1 KiB to 64 MiB, nats-server''s 1 MiB if absent.'
+                    description: 'Maximum message payload in bytes (max_payload),
+                      from 1 KiB to 64 MiB. Must not exceed maxPending. Default: 1
+                      MiB.'
                     maximum: 67108864
                     minimum: 1024
                     type: integer
                   maxPending:
-                    description: 'Bytes that may wait for one slow client before it
-                      is cut off (max_pending): 64 KiB to 1 GiB, nats-server''s 64
-                      MiB if absent. Not less than maxPayload.'
+                    description: 'Maximum number of bytes buffered for a slow client
+                      before it is disconnected (max_pending), from 64 KiB to 1 GiB.
+                      Must be at least maxPayload. Default: 64 MiB.'
                     maximum: 1073741824
                     minimum: 65536
                     type: integer
                   maxSubscriptions:
-                    description: Most subscriptions of one connection (max_subscriptions),
-                      without limit if absent.
+                    description: 'Maximum number of subscriptions per connection (max_subscriptions),
+                      from 1 to 10000000. Default: unlimited.'
                     maximum: 10000000
                     minimum: 1
                     type: integer
                   pingInterval:
-                    description: How often a server asks an idle client whether it
-                      is there (ping_interval), such as 30s or 2m, nats-server's 2m
-                      if absent. Between 1s and 1h.
+                    description: 'Interval between pings to an idle client (ping_interval),
+                      from 1s to 1h. Default: 2m.'
                     maxLength: 7
                     pattern: ^[1-9][0-9]{0,5}(s|m|h)$
                     type: string
@@ -416,15 +422,15 @@ spec:
                       rule: '!self.matches(''^[1-9][0-9]{0,5}(s|m|h)$'') || (duration(self)
                         >= duration(''1s'') && duration(self) <= duration(''1h''))'
                   pingMax:
-                    description: Unanswered pings after which a client is cut off
-                      (ping_max), nats-server's 2 if absent.
+                    description: 'Number of unanswered pings after which a client
+                      is disconnected (ping_max), from 1 to 100. Default: 2.'
                     maximum: 100
                     minimum: 1
                     type: integer
                   writeDeadline:
-                    description: How long a write to a client may block before the
-                      client is cut off (write_deadline), such as 5s, nats-server's
-                      10s if absent. Between 1s and 5m.
+                    description: 'How long a write to a client can block before the
+                      client is disconnected (write_deadline), from 1s to 5m. Default:
+                      10s.'
                     maxLength: 7
                     pattern: ^[1-9][0-9]{0,5}(s|m|h)$
                     type: string
@@ -434,69 +440,73 @@ spec:
                         >= duration(''1s'') && duration(self) <= duration(''5m''))'
                 type: object
                 x-kubernetes-validations:
-                - message: limits.maxPayload must not be higher than limits.maxPending
-                    (1 MiB and 64 MiB if absent)
+                - message: 'limits.maxPayload must not exceed limits.maxPending (defaults:
+                    1 MiB and 64 MiB). Decrease maxPayload or increase maxPending'
                   rule: '(has(self.maxPayload) ? self.maxPayload : 1048576) <= (has(self.maxPending)
                     ? self.maxPending : 67108864)'
-                - message: limits.lameDuckGracePeriod must be shorter than limits.lameDuckDuration
-                    (5s and 30s if absent)
+                - message: 'limits.lameDuckGracePeriod must be shorter than limits.lameDuckDuration
+                    (defaults: 5s and 30s)'
                   rule: '!(has(self.lameDuckDuration) && !self.lameDuckDuration.matches(''^[1-9][0-9]{0,5}(s|m|h)$''))
                     && !(has(self.lameDuckGracePeriod) && !self.lameDuckGracePeriod.matches(''^[1-9][0-9]{0,5}(s|m|h)$''))
                     ? duration(has(self.lameDuckGracePeriod) ? self.lameDuckGracePeriod
                     : ''5s'') < duration(has(self.lameDuckDuration) ? self.lameDuckDuration
                     : ''30s'') : true'
               logging:
-                description: What the servers log.
+                description: Server logging settings.
                 nullable: true
                 properties:
                   debug:
-                    description: Log debug messages, false by default.
+                    description: 'Enables debug logging. Default: false.'
                     type: boolean
                   logtime:
-                    description: Whether log lines begin with the time (logtime),
-                      true by default.
+                    description: 'Starts each log line with a timestamp (logtime).
+                      Default: true.'
                     type: boolean
                   maxTracedMessageLength:
-                    description: 'Bytes of a payload after which its trace is cut
-                      off (max_traced_msg_len): 1 to 1 MiB, all of it if absent. It
-                      means something only with trace.'
+                    description: 'Maximum number of payload bytes logged per traced
+                      message (max_traced_msg_len), from 1 byte to 1 MiB. Applies
+                      only when tracing is enabled. Default: unlimited.'
                     maximum: 1048576
                     minimum: 1
                     type: integer
                   trace:
-                    description: Log every protocol message, false by default. Subjects
-                      and payloads then stand in the log; tokens do not.
+                    description: 'Logs every protocol message, including subjects
+                      and payloads. The authentication token is redacted. Default:
+                      false.'
                     type: boolean
                   traceVerbose:
-                    description: Trace also what the system account exchanges (trace_verbose),
-                      false by default. Includes trace.
+                    description: 'Enables trace and extends it to system account traffic
+                      (trace_verbose). Default: false.'
                     type: boolean
                 type: object
               monitoring:
-                description: Metrics of the servers.
+                description: 'Prometheus metrics for the servers. Default: disabled.'
                 nullable: true
                 properties:
                   exporter:
-                    description: prometheus-nats-exporter beside every server. It
-                      reads the server's monitoring port and serves /metrics on port
-                      7777, to which networkPolicy.scrapers are let in.
+                    description: 'The prometheus-nats-exporter sidecar, which reads
+                      the server''s monitoring port and serves /metrics on port 7777.
+                      Allow access to that port with networkPolicy.scrapers. Default:
+                      disabled.'
                     nullable: true
                     properties:
                       enabled:
-                        description: Whether the exporter runs beside every server.
+                        description: Runs the exporter in every server pod.
                         type: boolean
                       repository:
-                        description: Repository of its image without a tag, the operator's
-                          own default (natsio/prometheus-nats-exporter) if absent.
+                        description: 'Exporter image repository, without a tag. Default:
+                          the repository configured in the operator, normally natsio/prometheus-nats-exporter.'
                         maxLength: 255
                         minLength: 1
                         pattern: ^[a-z0-9]+([._:/-][a-z0-9]+|__[a-z0-9]+)*$
                         type: string
                         x-kubernetes-validations:
-                        - message: 'exporter.repository takes no tag: the tag is exporter.version'
+                        - message: exporter.repository must not include a tag. Set
+                            the tag in exporter.version
                           rule: '!self.matches('':[^/]*$'')'
                       resources:
-                        description: What its container asks for and may use.
+                        description: 'Resource requests and limits of the exporter
+                          container. Default: none.'
                         nullable: true
                         properties:
                           limits:
@@ -508,8 +518,8 @@ spec:
                               minimum: 0
                               pattern: ^[0-9]{1,12}(\.[0-9]{1,9})?(([KMGTPE]i)|[mkMGTPE])?$
                               x-kubernetes-int-or-string: true
-                            description: 'What may be used at most, such as {memory:
-                              1Gi}.'
+                            description: 'Maximum resources that the container can
+                              use, such as {memory: 1Gi}.'
                             maxProperties: 32
                             nullable: true
                             type: object
@@ -525,8 +535,8 @@ spec:
                               minimum: 0
                               pattern: ^[0-9]{1,12}(\.[0-9]{1,9})?(([KMGTPE]i)|[mkMGTPE])?$
                               x-kubernetes-int-or-string: true
-                            description: 'What a node must have free, such as {cpu:
-                              500m, memory: 256Mi}.'
+                            description: 'Resources reserved for the container, such
+                              as {cpu: 500m, memory: 256Mi}. Must not exceed limits.'
                             maxProperties: 32
                             nullable: true
                             type: object
@@ -535,16 +545,16 @@ spec:
                               rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))
                         type: object
                         x-kubernetes-validations:
-                        - message: a request must not be higher than the limit of
-                            the same name
+                        - message: a request must not exceed the limit for the same
+                            resource. Decrease the request or increase the limit
                           rule: '!has(self.requests) || !has(self.limits) || self.requests.all(k,
                             !(k in self.limits) || [{''requests'': self.requests[k],
                             ''limits'': self.limits[k]}].all(p, !isQuantity(string(p.requests))
                             || !isQuantity(string(p.limits)) || quantity(string(p.requests)).compareTo(quantity(string(p.limits)))
                             <= 0))'
                       version:
-                        description: Version of the exporter and tag of its image,
-                          0.20.1 by default.
+                        description: 'Exporter version, used as the image tag. Default:
+                          0.20.1.'
                         maxLength: 24
                         pattern: ^[0-9]{1,3}\.[0-9]{1,3}\.[0-9]{1,3}$
                         type: string
@@ -552,18 +562,18 @@ spec:
                     - enabled
                     type: object
                   podMonitor:
-                    description: A PodMonitor of Prometheus Operator, by which Prometheus
-                      finds the exporters.
+                    description: 'A Prometheus Operator PodMonitor for the exporters.
+                      Requires exporter.enabled. Default: disabled.'
                     nullable: true
                     properties:
                       enabled:
-                        description: Whether there is a PodMonitor for the exporters.
-                          Where Kubernetes does not know that kind, Ready says so
-                          and nothing else changes.
+                        description: Creates a PodMonitor for the exporters. If the
+                          PodMonitor CRD is not installed, the message of the Ready
+                          condition reports this and the servers are unaffected.
                         type: boolean
                       interval:
-                        description: 'How often the metrics are read, such as 30s:
-                          1s to 1h; the interval of Prometheus if absent.'
+                        description: 'Scrape interval, from 1s to 1h. Default: the
+                          global scrape interval of Prometheus.'
                         maxLength: 7
                         pattern: ^[1-9][0-9]{0,5}(s|m|h)$
                         type: string
@@ -576,26 +586,26 @@ spec:
                           maxLength: 63
                           pattern: ^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$
                           type: string
-                        description: Further labels of the PodMonitor, up to 32, such
-                          as the one by which your Prometheus picks its monitors.
-                          The operator's own cannot be changed.
+                        description: Up to 32 additional labels for the PodMonitor,
+                          for example to match the podMonitorSelector of your Prometheus.
+                          The operator's labels cannot be overridden.
                         maxProperties: 32
                         nullable: true
                         type: object
                         x-kubernetes-validations:
                         - message: 'a key must be a valid label or annotation key
-                            and none of the operator''s own: app.kubernetes.io/name,
-                            instance and managed-by, and natstoken.dev/*'
+                            and must not be reserved: app.kubernetes.io/name, app.kubernetes.io/instance,
+                            app.kubernetes.io/managed-by, controller-revision-hash,
+                            natstoken.dev/*'
                           rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
                             && !k.startsWith('natstoken.dev/') && !(k in ['app.kubernetes.io/name',
                             'app.kubernetes.io/instance', 'app.kubernetes.io/managed-by',
                             'controller-revision-hash']))
                       scrapeTimeout:
-                        description: 'How long one read may take, such as 10s: 1s
-                          to 1h; the timeout of Prometheus if absent. Not longer than
-                          interval, and without that not longer than the interval
-                          of Prometheus: Prometheus Operator would leave the PodMonitor
-                          out.'
+                        description: 'Scrape timeout, from 1s to 1h. Must not exceed
+                          interval. If interval is unset and the timeout exceeds the
+                          global scrape interval, Prometheus Operator ignores the
+                          PodMonitor. Default: the global scrape timeout of Prometheus.'
                         maxLength: 7
                         pattern: ^[1-9][0-9]{0,5}(s|m|h)$
                         type: string
@@ -614,19 +624,20 @@ spec:
                         || duration(self.scrapeTimeout) <= duration(self.interval)'
                 type: object
                 x-kubernetes-validations:
-                - message: 'monitoring.podMonitor needs monitoring.exporter: nats-server
-                    itself has no page that Prometheus could read'
+                - message: 'monitoring.podMonitor requires monitoring.exporter: nats-server
+                    does not serve Prometheus metrics. Set monitoring.exporter.enabled
+                    to true'
                   rule: '!has(self.podMonitor) || !has(self.podMonitor.enabled) ||
                     !self.podMonitor.enabled || (has(self.exporter) && has(self.exporter.enabled)
                     && self.exporter.enabled)'
               mqtt:
-                description: The listener for MQTT clients.
+                description: 'MQTT listener settings. Default: disabled.'
                 nullable: true
                 properties:
                   ackWait:
-                    description: How long a client may take to acknowledge a message
-                      of QoS 1 or 2 before it is sent again (ack_wait), such as 1m,
-                      30s if absent. Between 1s and 1h. For new subscriptions.
+                    description: 'How long the server waits for the acknowledgment
+                      of a QoS 1 or 2 message before redelivering it (ack_wait), from
+                      1s to 1h. Applies to new subscriptions. Default: 30s.'
                     maxLength: 7
                     pattern: ^[1-9][0-9]{0,5}(s|m|h)$
                     type: string
@@ -635,10 +646,10 @@ spec:
                       rule: '!self.matches(''^[1-9][0-9]{0,5}(s|m|h)$'') || (duration(self)
                         >= duration(''1s'') && duration(self) <= duration(''1h''))'
                   consumerInactiveThreshold:
-                    description: After how long without its client a subscription
-                      of QoS 1 or 2 is forgotten, with the messages that wait for
-                      it (consumer_inactive_threshold), such as 72h, never if absent.
-                      Between 1s and 8760h. For new subscriptions.
+                    description: 'How long a client can be disconnected before its
+                      QoS 1 and 2 subscriptions and their pending messages are deleted
+                      (consumer_inactive_threshold), from 1s to 8760h. Applies to
+                      new subscriptions. Default: unlimited.'
                     maxLength: 7
                     pattern: ^[1-9][0-9]{0,5}(s|m|h)$
                     type: string
@@ -648,38 +659,39 @@ spec:
                       rule: '!self.matches(''^[1-9][0-9]{0,5}(s|m|h)$'') || (duration(self)
                         >= duration(''1s'') && duration(self) <= duration(''8760h''))'
                   consumerMemoryStorage:
-                    description: Keep in memory and not on disk how far each subscription
-                      has got (consumer_memory_storage), false by default. A single
-                      server forgets it when it restarts. For new subscriptions.
+                    description: 'Stores each subscription''s delivery state in memory
+                      instead of on disk (consumer_memory_storage). A single server
+                      loses this state when it restarts. Applies to new subscriptions.
+                      Default: false.'
                     type: boolean
                   downgradeQos2Subscribe:
-                    description: Give a client QoS 1 where it subscribes with QoS
-                      2 (downgrade_qos2_subscribe), false by default.
+                    description: 'Downgrades QoS 2 subscriptions to QoS 1 (downgrade_qos2_subscribe).
+                      Default: false.'
                     type: boolean
                   enabled:
-                    description: 'Whether the servers also listen for clients of MQTT
-                      3.1.1, on port 1883: with TLS if tls is set; with websocket
-                      also there, under the path /mqtt. They need the same token,
-                      as their password, with any user name. Needs jetstream.fileStore.'
+                    description: Accepts MQTT 3.1.1 clients on port 1883, with TLS
+                      if spec.tls is set. If WebSocket is enabled, MQTT is also served
+                      there at /mqtt. Clients send the token as the password, with
+                      any user name. Requires jetstream.fileStore.
                     type: boolean
                   maxAckPending:
-                    description: 'Most messages of QoS 1 and 2 that one subscription
-                      may leave unacknowledged (max_ack_pending), 1024 if absent.
-                      Those of a session together may have 65535, a subscription to
-                      # counts twice. For new subscriptions.'
+                    description: 'Maximum number of unacknowledged QoS 1 and 2 messages
+                      per subscription (max_ack_pending), from 1 to 65535. The total
+                      per session is limited to 65535, and a subscription that ends
+                      in # counts twice. Applies to new subscriptions. Default: 1024.'
                     maximum: 65535
                     minimum: 1
                     type: integer
                   rejectQos2Publish:
-                    description: Cut off a client that publishes with QoS 2 (reject_qos2_publish),
-                      false by default.
+                    description: 'Disconnects clients that publish with QoS 2 (reject_qos2_publish).
+                      Default: false.'
                     type: boolean
                   streamReplicas:
-                    description: 'On how many servers sessions and messages of MQTT
-                      are kept (stream_replicas): 1 to 5, not more than replicas.
-                      As many as there are, but not more than 3, if absent. Counts
-                      when the first client of MQTT ever connects; later `nats stream
-                      edit` changes it.'
+                    description: 'Number of replicas of the streams that store MQTT
+                      sessions and messages (stream_replicas), from 1 to 5 and at
+                      most spec.replicas. Applies when the first MQTT client connects;
+                      use `nats stream edit` to change it later. Default: spec.replicas,
+                      up to 3.'
                     maximum: 5
                     minimum: 1
                     type: integer
@@ -687,25 +699,28 @@ spec:
                 - enabled
                 type: object
               networkPolicy:
-                description: Who may open connections to the servers.
+                description: Restricts network access to the servers. Requires a network
+                  plugin that enforces NetworkPolicies.
                 nullable: true
                 properties:
                   clients:
-                    description: 'Who may connect as a client: 1 to 16 peers of a
-                      NetworkPolicy, each with podSelector, namespaceSelector (both:
-                      pods of these namespaces) or ipBlock. Everybody if absent.'
+                    description: 'From 1 to 16 NetworkPolicy peers that can connect
+                      as clients. Each peer has either an ipBlock, or one or both
+                      of podSelector and namespaceSelector. Default: all sources.'
                     items:
                       properties:
                         ipBlock:
-                          description: A range of addresses.
+                          description: Selects a range of IP addresses. Cannot be
+                            combined with selectors.
                           nullable: true
                           properties:
                             cidr:
-                              description: The range, such as 10.0.0.0/8 or fd00::/8.
+                              description: IP range in CIDR notation, such as 10.0.0.0/8
+                                or fd00::/8.
                               maxLength: 49
                               type: string
                             except:
-                              description: Ranges within it that are left out.
+                              description: CIDR ranges to exclude from cidr.
                               items:
                                 maxLength: 49
                                 type: string
@@ -716,23 +731,24 @@ spec:
                           - cidr
                           type: object
                         namespaceSelector:
-                          description: Selects namespaces by their labels; an empty
-                            one selects all. Beside a selector of pods, the pods in
-                            these namespaces.
+                          description: Selects namespaces by label. An empty selector
+                            matches all namespaces. An accompanying pod selector applies
+                            within the selected namespaces.
                           nullable: true
                           properties:
                             matchExpressions:
-                              description: Requirements on labels; all must hold.
+                              description: Label requirements, all of which must be
+                                met.
                               items:
                                 properties:
                                   key:
-                                    description: The label, field or taint that it
-                                      is about.
+                                    description: Key of the label, field or taint
+                                      to match.
                                     maxLength: 317
                                     type: string
                                   operator:
-                                    description: How the key relates to what stands
-                                      beside it.
+                                    description: Comparison to apply to the key and
+                                      its value.
                                     enum:
                                     - In
                                     - NotIn
@@ -742,8 +758,8 @@ spec:
                                     - Lt
                                     type: string
                                   values:
-                                    description: The values to compare with; none
-                                      for Exists and DoesNotExist.
+                                    description: Values to compare with. Omit for
+                                      Exists and DoesNotExist.
                                     items:
                                       maxLength: 63
                                       type: string
@@ -761,8 +777,8 @@ spec:
                               additionalProperties:
                                 maxLength: 63
                                 type: string
-                              description: Labels that it must have, each with this
-                                value.
+                              description: Labels that a selected object must all
+                                have.
                               maxProperties: 8
                               nullable: true
                               type: object
@@ -771,22 +787,23 @@ spec:
                                 rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))
                           type: object
                         podSelector:
-                          description: Selects pods by their labels; an empty one
-                            selects all.
+                          description: Selects pods by label. An empty selector matches
+                            all pods.
                           nullable: true
                           properties:
                             matchExpressions:
-                              description: Requirements on labels; all must hold.
+                              description: Label requirements, all of which must be
+                                met.
                               items:
                                 properties:
                                   key:
-                                    description: The label, field or taint that it
-                                      is about.
+                                    description: Key of the label, field or taint
+                                      to match.
                                     maxLength: 317
                                     type: string
                                   operator:
-                                    description: How the key relates to what stands
-                                      beside it.
+                                    description: Comparison to apply to the key and
+                                      its value.
                                     enum:
                                     - In
                                     - NotIn
@@ -796,8 +813,8 @@ spec:
                                     - Lt
                                     type: string
                                   values:
-                                    description: The values to compare with; none
-                                      for Exists and DoesNotExist.
+                                    description: Values to compare with. Omit for
+                                      Exists and DoesNotExist.
                                     items:
                                       maxLength: 63
                                       type: string
@@ -815,8 +832,8 @@ spec:
                               additionalProperties:
                                 maxLength: 63
                                 type: string
-                              description: Labels that it must have, each with this
-                                value.
+                              description: Labels that a selected object must all
+                                have.
                               maxProperties: 8
                               nullable: true
                               type: object
@@ -829,32 +846,34 @@ spec:
                     minItems: 1
                     type: array
                     x-kubernetes-validations:
-                    - message: a peer needs podSelector, namespaceSelector or both,
-                        or else ipBlock alone
+                    - message: each peer must set podSelector, namespaceSelector or
+                        both, or only ipBlock
                       rule: self.all(p, has(p.ipBlock) != (has(p.podSelector) || has(p.namespaceSelector)))
                   enabled:
-                    description: Whether the servers have a NetworkPolicy, true by
-                      default. It lets in clients as said below, routes from the other
-                      servers alone, and to the monitoring port only the operator
-                      and the scrapers. The operator is always let in.
+                    description: 'Creates a NetworkPolicy for the servers. It opens
+                      the client ports to networkPolicy.clients, the route port to
+                      the other servers, and the monitoring port to networkPolicy.scrapers.
+                      It also allows the operator''s connections. Default: true.'
                     type: boolean
                   scrapers:
-                    description: 'Who besides the operator may read the monitoring
-                      port (8222), such as Prometheus: up to 16 peers as above, nobody
-                      if absent. That port knows no token and shows names and addresses
-                      of clients.'
+                    description: 'Up to 16 NetworkPolicy peers, such as Prometheus,
+                      that can reach the monitoring port (8222) and the exporter.
+                      The monitoring port is unauthenticated and exposes client names
+                      and addresses. Default: none.'
                     items:
                       properties:
                         ipBlock:
-                          description: A range of addresses.
+                          description: Selects a range of IP addresses. Cannot be
+                            combined with selectors.
                           nullable: true
                           properties:
                             cidr:
-                              description: The range, such as 10.0.0.0/8 or fd00::/8.
+                              description: IP range in CIDR notation, such as 10.0.0.0/8
+                                or fd00::/8.
                               maxLength: 49
                               type: string
                             except:
-                              description: Ranges within it that are left out.
+                              description: CIDR ranges to exclude from cidr.
                               items:
                                 maxLength: 49
                                 type: string
@@ -865,23 +884,24 @@ spec:
                           - cidr
                           type: object
                         namespaceSelector:
-                          description: Selects namespaces by their labels; an empty
-                            one selects all. Beside a selector of pods, the pods in
-                            these namespaces.
+                          description: Selects namespaces by label. An empty selector
+                            matches all namespaces. An accompanying pod selector applies
+                            within the selected namespaces.
                           nullable: true
                           properties:
                             matchExpressions:
-                              description: Requirements on labels; all must hold.
+                              description: Label requirements, all of which must be
+                                met.
                               items:
                                 properties:
                                   key:
-                                    description: The label, field or taint that it
-                                      is about.
+                                    description: Key of the label, field or taint
+                                      to match.
                                     maxLength: 317
                                     type: string
                                   operator:
-                                    description: How the key relates to what stands
-                                      beside it.
+                                    description: Comparison to apply to the key and
+                                      its value.
                                     enum:
                                     - In
                                     - NotIn
@@ -891,8 +911,8 @@ spec:
                                     - Lt
                                     type: string
                                   values:
-                                    description: The values to compare with; none
-                                      for Exists and DoesNotExist.
+                                    description: Values to compare with. Omit for
+                                      Exists and DoesNotExist.
                                     items:
                                       maxLength: 63
                                       type: string
@@ -910,8 +930,8 @@ spec:
                               additionalProperties:
                                 maxLength: 63
                                 type: string
-                              description: Labels that it must have, each with this
-                                value.
+                              description: Labels that a selected object must all
+                                have.
                               maxProperties: 8
                               nullable: true
                               type: object
@@ -920,22 +940,23 @@ spec:
                                 rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))
                           type: object
                         podSelector:
-                          description: Selects pods by their labels; an empty one
-                            selects all.
+                          description: Selects pods by label. An empty selector matches
+                            all pods.
                           nullable: true
                           properties:
                             matchExpressions:
-                              description: Requirements on labels; all must hold.
+                              description: Label requirements, all of which must be
+                                met.
                               items:
                                 properties:
                                   key:
-                                    description: The label, field or taint that it
-                                      is about.
+                                    description: Key of the label, field or taint
+                                      to match.
                                     maxLength: 317
                                     type: string
                                   operator:
-                                    description: How the key relates to what stands
-                                      beside it.
+                                    description: Comparison to apply to the key and
+                                      its value.
                                     enum:
                                     - In
                                     - NotIn
@@ -945,8 +966,8 @@ spec:
                                     - Lt
                                     type: string
                                   values:
-                                    description: The values to compare with; none
-                                      for Exists and DoesNotExist.
+                                    description: Values to compare with. Omit for
+                                      Exists and DoesNotExist.
                                     items:
                                       maxLength: 63
                                       type: string
@@ -964,8 +985,8 @@ spec:
                               additionalProperties:
                                 maxLength: 63
                                 type: string
-                              description: Labels that it must have, each with this
-                                value.
+                              description: Labels that a selected object must all
+                                have.
                               maxProperties: 8
                               nullable: true
                               type: object
@@ -978,46 +999,50 @@ spec:
                     nullable: true
                     type: array
                     x-kubernetes-validations:
-                    - message: a peer needs podSelector, namespaceSelector or both,
-                        or else ipBlock alone
+                    - message: each peer must set podSelector, namespaceSelector or
+                        both, or only ipBlock
                       rule: self.all(p, has(p.ipBlock) != (has(p.podSelector) || has(p.namespaceSelector)))
                 type: object
               paused:
-                description: While true the operator changes and repairs nothing for
-                  this resource; false by default.
+                description: 'Pauses reconciliation of this resource, including rotation,
+                  revocation and drift correction. The servers keep running. Default:
+                  false.'
                 type: boolean
               pod:
-                description: How the server pods are placed and marked.
+                description: Scheduling, resources, identity and metadata of the server
+                  pods.
                 nullable: true
                 properties:
                   affinity:
-                    description: Rules for the choice of nodes, as in any pod.
+                    description: Node affinity, pod affinity and pod anti-affinity,
+                      in the same format as in a Pod.
                     nullable: true
                     properties:
                       nodeAffinity:
-                        description: Which nodes the pods go to.
+                        description: Rules that select the nodes for the server pods.
                         nullable: true
                         properties:
                           preferredDuringSchedulingIgnoredDuringExecution:
-                            description: What the scheduler tries to meet, by weight.
+                            description: Weighted rules that the scheduler meets if
+                              possible.
                             items:
                               properties:
                                 preference:
-                                  description: The kind of nodes that is preferred.
+                                  description: Selects the preferred nodes.
                                   properties:
                                     matchExpressions:
-                                      description: Requirements on labels; all must
-                                        hold.
+                                      description: Label requirements, all of which
+                                        must be met.
                                       items:
                                         properties:
                                           key:
-                                            description: The label, field or taint
-                                              that it is about.
+                                            description: Key of the label, field or
+                                              taint to match.
                                             maxLength: 317
                                             type: string
                                           operator:
-                                            description: How the key relates to what
-                                              stands beside it.
+                                            description: Comparison to apply to the
+                                              key and its value.
                                             enum:
                                             - In
                                             - NotIn
@@ -1027,8 +1052,8 @@ spec:
                                             - Lt
                                             type: string
                                           values:
-                                            description: The values to compare with;
-                                              none for Exists and DoesNotExist.
+                                            description: Values to compare with. Omit
+                                              for Exists and DoesNotExist.
                                             items:
                                               maxLength: 63
                                               type: string
@@ -1043,18 +1068,18 @@ spec:
                                       nullable: true
                                       type: array
                                     matchFields:
-                                      description: Requirements on fields of nodes;
-                                        all must hold.
+                                      description: Node field requirements, all of
+                                        which must be met.
                                       items:
                                         properties:
                                           key:
-                                            description: The label, field or taint
-                                              that it is about.
+                                            description: Key of the label, field or
+                                              taint to match.
                                             maxLength: 317
                                             type: string
                                           operator:
-                                            description: How the key relates to what
-                                              stands beside it.
+                                            description: Comparison to apply to the
+                                              key and its value.
                                             enum:
                                             - In
                                             - NotIn
@@ -1064,8 +1089,8 @@ spec:
                                             - Lt
                                             type: string
                                           values:
-                                            description: The values to compare with;
-                                              none for Exists and DoesNotExist.
+                                            description: Values to compare with. Omit
+                                              for Exists and DoesNotExist.
                                             items:
                                               maxLength: 253
                                               type: string
@@ -1081,7 +1106,8 @@ spec:
                                       type: array
                                   type: object
                                 weight:
-                                  description: How much it counts, from 1 to 100.
+                                  description: Relative weight of this preference,
+                                    from 1 to 100.
                                   maximum: 100
                                   minimum: 1
                                   type: integer
@@ -1093,27 +1119,28 @@ spec:
                             nullable: true
                             type: array
                           requiredDuringSchedulingIgnoredDuringExecution:
-                            description: What must hold when a pod is scheduled.
+                            description: Rules that must be met to schedule a pod.
+                              Running pods are unaffected.
                             nullable: true
                             properties:
                               nodeSelectorTerms:
-                                description: Kinds of nodes; one of these terms must
-                                  hold.
+                                description: Node selector terms, at least one of
+                                  which must match.
                                 items:
                                   properties:
                                     matchExpressions:
-                                      description: Requirements on labels; all must
-                                        hold.
+                                      description: Label requirements, all of which
+                                        must be met.
                                       items:
                                         properties:
                                           key:
-                                            description: The label, field or taint
-                                              that it is about.
+                                            description: Key of the label, field or
+                                              taint to match.
                                             maxLength: 317
                                             type: string
                                           operator:
-                                            description: How the key relates to what
-                                              stands beside it.
+                                            description: Comparison to apply to the
+                                              key and its value.
                                             enum:
                                             - In
                                             - NotIn
@@ -1123,8 +1150,8 @@ spec:
                                             - Lt
                                             type: string
                                           values:
-                                            description: The values to compare with;
-                                              none for Exists and DoesNotExist.
+                                            description: Values to compare with. Omit
+                                              for Exists and DoesNotExist.
                                             items:
                                               maxLength: 63
                                               type: string
@@ -1139,18 +1166,18 @@ spec:
                                       nullable: true
                                       type: array
                                     matchFields:
-                                      description: Requirements on fields of nodes;
-                                        all must hold.
+                                      description: Node field requirements, all of
+                                        which must be met.
                                       items:
                                         properties:
                                           key:
-                                            description: The label, field or taint
-                                              that it is about.
+                                            description: Key of the label, field or
+                                              taint to match.
                                             maxLength: 317
                                             type: string
                                           operator:
-                                            description: How the key relates to what
-                                              stands beside it.
+                                            description: Comparison to apply to the
+                                              key and its value.
                                             enum:
                                             - In
                                             - NotIn
@@ -1160,8 +1187,8 @@ spec:
                                             - Lt
                                             type: string
                                           values:
-                                            description: The values to compare with;
-                                              none for Exists and DoesNotExist.
+                                            description: Values to compare with. Omit
+                                              for Exists and DoesNotExist.
                                             items:
                                               maxLength: 253
                                               type: string
@@ -1183,34 +1210,36 @@ spec:
                             type: object
                         type: object
                       podAffinity:
-                        description: Beside which pods they go.
+                        description: Rules that place the server pods near other pods.
                         nullable: true
                         properties:
                           preferredDuringSchedulingIgnoredDuringExecution:
-                            description: What the scheduler tries to meet, by weight.
+                            description: Weighted rules that the scheduler meets if
+                              possible.
                             items:
                               properties:
                                 podAffinityTerm:
-                                  description: The pods in question, and what counts
-                                    as beside them.
+                                  description: The pods and topology that this preference
+                                    applies to.
                                   properties:
                                     labelSelector:
-                                      description: Selects pods by their labels.
+                                      description: Selects the pods that this rule
+                                        considers, by label.
                                       nullable: true
                                       properties:
                                         matchExpressions:
-                                          description: Requirements on labels; all
-                                            must hold.
+                                          description: Label requirements, all of
+                                            which must be met.
                                           items:
                                             properties:
                                               key:
-                                                description: The label, field or taint
-                                                  that it is about.
+                                                description: Key of the label, field
+                                                  or taint to match.
                                                 maxLength: 317
                                                 type: string
                                               operator:
-                                                description: How the key relates to
-                                                  what stands beside it.
+                                                description: Comparison to apply to
+                                                  the key and its value.
                                                 enum:
                                                 - In
                                                 - NotIn
@@ -1220,8 +1249,8 @@ spec:
                                                 - Lt
                                                 type: string
                                               values:
-                                                description: The values to compare
-                                                  with; none for Exists and DoesNotExist.
+                                                description: Values to compare with.
+                                                  Omit for Exists and DoesNotExist.
                                                 items:
                                                   maxLength: 63
                                                   type: string
@@ -1239,8 +1268,8 @@ spec:
                                           additionalProperties:
                                             maxLength: 63
                                             type: string
-                                          description: Labels that it must have, each
-                                            with this value.
+                                          description: Labels that a selected object
+                                            must all have.
                                           maxProperties: 8
                                           nullable: true
                                           type: object
@@ -1249,8 +1278,8 @@ spec:
                                             rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))
                                       type: object
                                     matchLabelKeys:
-                                      description: Labels of the new pod whose values
-                                        the pods in question must share.
+                                      description: Label keys whose values must be
+                                        equal on the new pod and matched pods.
                                       items:
                                         maxLength: 317
                                         type: string
@@ -1258,8 +1287,8 @@ spec:
                                       nullable: true
                                       type: array
                                     mismatchLabelKeys:
-                                      description: Labels of the new pod whose values
-                                        the pods in question must not share.
+                                      description: Label keys whose values must differ
+                                        between the new pod and matched pods.
                                       items:
                                         maxLength: 317
                                         type: string
@@ -1267,24 +1296,25 @@ spec:
                                       nullable: true
                                       type: array
                                     namespaceSelector:
-                                      description: Selects namespaces by their labels;
-                                        an empty one selects all. Beside a selector
-                                        of pods, the pods in these namespaces.
+                                      description: Selects namespaces by label. An
+                                        empty selector matches all namespaces. An
+                                        accompanying pod selector applies within the
+                                        selected namespaces.
                                       nullable: true
                                       properties:
                                         matchExpressions:
-                                          description: Requirements on labels; all
-                                            must hold.
+                                          description: Label requirements, all of
+                                            which must be met.
                                           items:
                                             properties:
                                               key:
-                                                description: The label, field or taint
-                                                  that it is about.
+                                                description: Key of the label, field
+                                                  or taint to match.
                                                 maxLength: 317
                                                 type: string
                                               operator:
-                                                description: How the key relates to
-                                                  what stands beside it.
+                                                description: Comparison to apply to
+                                                  the key and its value.
                                                 enum:
                                                 - In
                                                 - NotIn
@@ -1294,8 +1324,8 @@ spec:
                                                 - Lt
                                                 type: string
                                               values:
-                                                description: The values to compare
-                                                  with; none for Exists and DoesNotExist.
+                                                description: Values to compare with.
+                                                  Omit for Exists and DoesNotExist.
                                                 items:
                                                   maxLength: 63
                                                   type: string
@@ -1313,8 +1343,8 @@ spec:
                                           additionalProperties:
                                             maxLength: 63
                                             type: string
-                                          description: Labels that it must have, each
-                                            with this value.
+                                          description: Labels that a selected object
+                                            must all have.
                                           maxProperties: 8
                                           nullable: true
                                           type: object
@@ -1323,8 +1353,9 @@ spec:
                                             rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))
                                       type: object
                                     namespaces:
-                                      description: Namespaces of the pods in question;
-                                        this one, if absent.
+                                      description: 'Namespaces in which to match pods.
+                                        Default: this namespace, unless namespaceSelector
+                                        is set.'
                                       items:
                                         maxLength: 63
                                         type: string
@@ -1332,16 +1363,16 @@ spec:
                                       nullable: true
                                       type: array
                                     topologyKey:
-                                      description: 'Label of nodes: those with the
-                                        same value of it are one place, such as a
-                                        zone.'
+                                      description: Node label whose values define
+                                        the topology domains, such as zones.
                                       maxLength: 317
                                       type: string
                                   required:
                                   - topologyKey
                                   type: object
                                 weight:
-                                  description: How much it counts, from 1 to 100.
+                                  description: Relative weight of this preference,
+                                    from 1 to 100.
                                   maximum: 100
                                   minimum: 1
                                   type: integer
@@ -1353,26 +1384,28 @@ spec:
                             nullable: true
                             type: array
                           requiredDuringSchedulingIgnoredDuringExecution:
-                            description: What must hold when a pod is scheduled.
+                            description: Rules that must be met to schedule a pod.
+                              Running pods are unaffected.
                             items:
                               properties:
                                 labelSelector:
-                                  description: Selects pods by their labels.
+                                  description: Selects the pods that this rule considers,
+                                    by label.
                                   nullable: true
                                   properties:
                                     matchExpressions:
-                                      description: Requirements on labels; all must
-                                        hold.
+                                      description: Label requirements, all of which
+                                        must be met.
                                       items:
                                         properties:
                                           key:
-                                            description: The label, field or taint
-                                              that it is about.
+                                            description: Key of the label, field or
+                                              taint to match.
                                             maxLength: 317
                                             type: string
                                           operator:
-                                            description: How the key relates to what
-                                              stands beside it.
+                                            description: Comparison to apply to the
+                                              key and its value.
                                             enum:
                                             - In
                                             - NotIn
@@ -1382,8 +1415,8 @@ spec:
                                             - Lt
                                             type: string
                                           values:
-                                            description: The values to compare with;
-                                              none for Exists and DoesNotExist.
+                                            description: Values to compare with. Omit
+                                              for Exists and DoesNotExist.
                                             items:
                                               maxLength: 63
                                               type: string
@@ -1401,8 +1434,8 @@ spec:
                                       additionalProperties:
                                         maxLength: 63
                                         type: string
-                                      description: Labels that it must have, each
-                                        with this value.
+                                      description: Labels that a selected object must
+                                        all have.
                                       maxProperties: 8
                                       nullable: true
                                       type: object
@@ -1411,8 +1444,8 @@ spec:
                                         rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))
                                   type: object
                                 matchLabelKeys:
-                                  description: Labels of the new pod whose values
-                                    the pods in question must share.
+                                  description: Label keys whose values must be equal
+                                    on the new pod and matched pods.
                                   items:
                                     maxLength: 317
                                     type: string
@@ -1420,8 +1453,8 @@ spec:
                                   nullable: true
                                   type: array
                                 mismatchLabelKeys:
-                                  description: Labels of the new pod whose values
-                                    the pods in question must not share.
+                                  description: Label keys whose values must differ
+                                    between the new pod and matched pods.
                                   items:
                                     maxLength: 317
                                     type: string
@@ -1429,24 +1462,24 @@ spec:
                                   nullable: true
                                   type: array
                                 namespaceSelector:
-                                  description: Selects namespaces by their labels;
-                                    an empty one selects all. Beside a selector of
-                                    pods, the pods in these namespaces.
+                                  description: Selects namespaces by label. An empty
+                                    selector matches all namespaces. An accompanying
+                                    pod selector applies within the selected namespaces.
                                   nullable: true
                                   properties:
                                     matchExpressions:
-                                      description: Requirements on labels; all must
-                                        hold.
+                                      description: Label requirements, all of which
+                                        must be met.
                                       items:
                                         properties:
                                           key:
-                                            description: The label, field or taint
-                                              that it is about.
+                                            description: Key of the label, field or
+                                              taint to match.
                                             maxLength: 317
                                             type: string
                                           operator:
-                                            description: How the key relates to what
-                                              stands beside it.
+                                            description: Comparison to apply to the
+                                              key and its value.
                                             enum:
                                             - In
                                             - NotIn
@@ -1456,8 +1489,8 @@ spec:
                                             - Lt
                                             type: string
                                           values:
-                                            description: The values to compare with;
-                                              none for Exists and DoesNotExist.
+                                            description: Values to compare with. Omit
+                                              for Exists and DoesNotExist.
                                             items:
                                               maxLength: 63
                                               type: string
@@ -1475,8 +1508,8 @@ spec:
                                       additionalProperties:
                                         maxLength: 63
                                         type: string
-                                      description: Labels that it must have, each
-                                        with this value.
+                                      description: Labels that a selected object must
+                                        all have.
                                       maxProperties: 8
                                       nullable: true
                                       type: object
@@ -1485,8 +1518,9 @@ spec:
                                         rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))
                                   type: object
                                 namespaces:
-                                  description: Namespaces of the pods in question;
-                                    this one, if absent.
+                                  description: 'Namespaces in which to match pods.
+                                    Default: this namespace, unless namespaceSelector
+                                    is set.'
                                   items:
                                     maxLength: 63
                                     type: string
@@ -1494,8 +1528,8 @@ spec:
                                   nullable: true
                                   type: array
                                 topologyKey:
-                                  description: 'Label of nodes: those with the same
-                                    value of it are one place, such as a zone.'
+                                  description: Node label whose values define the
+                                    topology domains, such as zones.
                                   maxLength: 317
                                   type: string
                               required:
@@ -1506,34 +1540,37 @@ spec:
                             type: array
                         type: object
                       podAntiAffinity:
-                        description: Beside which pods they do not go.
+                        description: Rules that keep the server pods away from other
+                          pods.
                         nullable: true
                         properties:
                           preferredDuringSchedulingIgnoredDuringExecution:
-                            description: What the scheduler tries to meet, by weight.
+                            description: Weighted rules that the scheduler meets if
+                              possible.
                             items:
                               properties:
                                 podAffinityTerm:
-                                  description: The pods in question, and what counts
-                                    as beside them.
+                                  description: The pods and topology that this preference
+                                    applies to.
                                   properties:
                                     labelSelector:
-                                      description: Selects pods by their labels.
+                                      description: Selects the pods that this rule
+                                        considers, by label.
                                       nullable: true
                                       properties:
                                         matchExpressions:
-                                          description: Requirements on labels; all
-                                            must hold.
+                                          description: Label requirements, all of
+                                            which must be met.
                                           items:
                                             properties:
                                               key:
-                                                description: The label, field or taint
-                                                  that it is about.
+                                                description: Key of the label, field
+                                                  or taint to match.
                                                 maxLength: 317
                                                 type: string
                                               operator:
-                                                description: How the key relates to
-                                                  what stands beside it.
+                                                description: Comparison to apply to
+                                                  the key and its value.
                                                 enum:
                                                 - In
                                                 - NotIn
@@ -1543,8 +1580,8 @@ spec:
                                                 - Lt
                                                 type: string
                                               values:
-                                                description: The values to compare
-                                                  with; none for Exists and DoesNotExist.
+                                                description: Values to compare with.
+                                                  Omit for Exists and DoesNotExist.
                                                 items:
                                                   maxLength: 63
                                                   type: string
@@ -1562,8 +1599,8 @@ spec:
                                           additionalProperties:
                                             maxLength: 63
                                             type: string
-                                          description: Labels that it must have, each
-                                            with this value.
+                                          description: Labels that a selected object
+                                            must all have.
                                           maxProperties: 8
                                           nullable: true
                                           type: object
@@ -1572,8 +1609,8 @@ spec:
                                             rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))
                                       type: object
                                     matchLabelKeys:
-                                      description: Labels of the new pod whose values
-                                        the pods in question must share.
+                                      description: Label keys whose values must be
+                                        equal on the new pod and matched pods.
                                       items:
                                         maxLength: 317
                                         type: string
@@ -1581,8 +1618,8 @@ spec:
                                       nullable: true
                                       type: array
                                     mismatchLabelKeys:
-                                      description: Labels of the new pod whose values
-                                        the pods in question must not share.
+                                      description: Label keys whose values must differ
+                                        between the new pod and matched pods.
                                       items:
                                         maxLength: 317
                                         type: string
@@ -1590,24 +1627,25 @@ spec:
                                       nullable: true
                                       type: array
                                     namespaceSelector:
-                                      description: Selects namespaces by their labels;
-                                        an empty one selects all. Beside a selector
-                                        of pods, the pods in these namespaces.
+                                      description: Selects namespaces by label. An
+                                        empty selector matches all namespaces. An
+                                        accompanying pod selector applies within the
+                                        selected namespaces.
                                       nullable: true
                                       properties:
                                         matchExpressions:
-                                          description: Requirements on labels; all
-                                            must hold.
+                                          description: Label requirements, all of
+                                            which must be met.
                                           items:
                                             properties:
                                               key:
-                                                description: The label, field or taint
-                                                  that it is about.
+                                                description: Key of the label, field
+                                                  or taint to match.
                                                 maxLength: 317
                                                 type: string
                                               operator:
-                                                description: How the key relates to
-                                                  what stands beside it.
+                                                description: Comparison to apply to
+                                                  the key and its value.
                                                 enum:
                                                 - In
                                                 - NotIn
@@ -1617,8 +1655,8 @@ spec:
                                                 - Lt
                                                 type: string
                                               values:
-                                                description: The values to compare
-                                                  with; none for Exists and DoesNotExist.
+                                                description: Values to compare with.
+                                                  Omit for Exists and DoesNotExist.
                                                 items:
                                                   maxLength: 63
                                                   type: string
@@ -1636,8 +1674,8 @@ spec:
                                           additionalProperties:
                                             maxLength: 63
                                             type: string
-                                          description: Labels that it must have, each
-                                            with this value.
+                                          description: Labels that a selected object
+                                            must all have.
                                           maxProperties: 8
                                           nullable: true
                                           type: object
@@ -1646,8 +1684,9 @@ spec:
                                             rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))
                                       type: object
                                     namespaces:
-                                      description: Namespaces of the pods in question;
-                                        this one, if absent.
+                                      description: 'Namespaces in which to match pods.
+                                        Default: this namespace, unless namespaceSelector
+                                        is set.'
                                       items:
                                         maxLength: 63
                                         type: string
@@ -1655,16 +1694,16 @@ spec:
                                       nullable: true
                                       type: array
                                     topologyKey:
-                                      description: 'Label of nodes: those with the
-                                        same value of it are one place, such as a
-                                        zone.'
+                                      description: Node label whose values define
+                                        the topology domains, such as zones.
                                       maxLength: 317
                                       type: string
                                   required:
                                   - topologyKey
                                   type: object
                                 weight:
-                                  description: How much it counts, from 1 to 100.
+                                  description: Relative weight of this preference,
+                                    from 1 to 100.
                                   maximum: 100
                                   minimum: 1
                                   type: integer
@@ -1676,26 +1715,28 @@ spec:
                             nullable: true
                             type: array
                           requiredDuringSchedulingIgnoredDuringExecution:
-                            description: What must hold when a pod is scheduled.
+                            description: Rules that must be met to schedule a pod.
+                              Running pods are unaffected.
                             items:
                               properties:
                                 labelSelector:
-                                  description: Selects pods by their labels.
+                                  description: Selects the pods that this rule considers,
+                                    by label.
                                   nullable: true
                                   properties:
                                     matchExpressions:
-                                      description: Requirements on labels; all must
-                                        hold.
+                                      description: Label requirements, all of which
+                                        must be met.
                                       items:
                                         properties:
                                           key:
-                                            description: The label, field or taint
-                                              that it is about.
+                                            description: Key of the label, field or
+                                              taint to match.
                                             maxLength: 317
                                             type: string
                                           operator:
-                                            description: How the key relates to what
-                                              stands beside it.
+                                            description: Comparison to apply to the
+                                              key and its value.
                                             enum:
                                             - In
                                             - NotIn
@@ -1705,8 +1746,8 @@ spec:
                                             - Lt
                                             type: string
                                           values:
-                                            description: The values to compare with;
-                                              none for Exists and DoesNotExist.
+                                            description: Values to compare with. Omit
+                                              for Exists and DoesNotExist.
                                             items:
                                               maxLength: 63
                                               type: string
@@ -1724,8 +1765,8 @@ spec:
                                       additionalProperties:
                                         maxLength: 63
                                         type: string
-                                      description: Labels that it must have, each
-                                        with this value.
+                                      description: Labels that a selected object must
+                                        all have.
                                       maxProperties: 8
                                       nullable: true
                                       type: object
@@ -1734,8 +1775,8 @@ spec:
                                         rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))
                                   type: object
                                 matchLabelKeys:
-                                  description: Labels of the new pod whose values
-                                    the pods in question must share.
+                                  description: Label keys whose values must be equal
+                                    on the new pod and matched pods.
                                   items:
                                     maxLength: 317
                                     type: string
@@ -1743,8 +1784,8 @@ spec:
                                   nullable: true
                                   type: array
                                 mismatchLabelKeys:
-                                  description: Labels of the new pod whose values
-                                    the pods in question must not share.
+                                  description: Label keys whose values must differ
+                                    between the new pod and matched pods.
                                   items:
                                     maxLength: 317
                                     type: string
@@ -1752,24 +1793,24 @@ spec:
                                   nullable: true
                                   type: array
                                 namespaceSelector:
-                                  description: Selects namespaces by their labels;
-                                    an empty one selects all. Beside a selector of
-                                    pods, the pods in these namespaces.
+                                  description: Selects namespaces by label. An empty
+                                    selector matches all namespaces. An accompanying
+                                    pod selector applies within the selected namespaces.
                                   nullable: true
                                   properties:
                                     matchExpressions:
-                                      description: Requirements on labels; all must
-                                        hold.
+                                      description: Label requirements, all of which
+                                        must be met.
                                       items:
                                         properties:
                                           key:
-                                            description: The label, field or taint
-                                              that it is about.
+                                            description: Key of the label, field or
+                                              taint to match.
                                             maxLength: 317
                                             type: string
                                           operator:
-                                            description: How the key relates to what
-                                              stands beside it.
+                                            description: Comparison to apply to the
+                                              key and its value.
                                             enum:
                                             - In
                                             - NotIn
@@ -1779,8 +1820,8 @@ spec:
                                             - Lt
                                             type: string
                                           values:
-                                            description: The values to compare with;
-                                              none for Exists and DoesNotExist.
+                                            description: Values to compare with. Omit
+                                              for Exists and DoesNotExist.
                                             items:
                                               maxLength: 63
                                               type: string
@@ -1798,8 +1839,8 @@ spec:
                                       additionalProperties:
                                         maxLength: 63
                                         type: string
-                                      description: Labels that it must have, each
-                                        with this value.
+                                      description: Labels that a selected object must
+                                        all have.
                                       maxProperties: 8
                                       nullable: true
                                       type: object
@@ -1808,8 +1849,9 @@ spec:
                                         rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))
                                   type: object
                                 namespaces:
-                                  description: Namespaces of the pods in question;
-                                    this one, if absent.
+                                  description: 'Namespaces in which to match pods.
+                                    Default: this namespace, unless namespaceSelector
+                                    is set.'
                                   items:
                                     maxLength: 63
                                     type: string
@@ -1817,8 +1859,8 @@ spec:
                                   nullable: true
                                   type: array
                                 topologyKey:
-                                  description: 'Label of nodes: those with the same
-                                    value of it are one place, such as a zone.'
+                                  description: Node label whose values define the
+                                    topology domains, such as zones.
                                   maxLength: 317
                                   type: string
                               required:
@@ -1833,18 +1875,20 @@ spec:
                     additionalProperties:
                       maxLength: 4096
                       type: string
-                    description: Further annotations of the pods, up to 32 and 16384
-                      characters. The operator's own cannot be changed.
+                    description: Up to 32 additional annotations for the pods, with
+                      at most 16384 characters in total. The operator's annotations
+                      cannot be overridden.
                     maxProperties: 32
                     nullable: true
                     type: object
                     x-kubernetes-validations:
-                    - message: all annotations together may have up to 16384 characters
+                    - message: annotation keys and values must not exceed 16384 characters
+                        in total
                       rule: '[self.map(k, size(k) + size(self[k]))].all(sizes, sizes.sum()
                         <= 16384)'
                     - message: 'a key must be a valid label or annotation key and
-                        none of the operator''s own: app.kubernetes.io/name, instance
-                        and managed-by, and natstoken.dev/*'
+                        must not be reserved: app.kubernetes.io/name, app.kubernetes.io/instance,
+                        app.kubernetes.io/managed-by, controller-revision-hash, natstoken.dev/*'
                       rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
                         && !k.startsWith('natstoken.dev/') && !(k in ['app.kubernetes.io/name',
                         'app.kubernetes.io/instance', 'app.kubernetes.io/managed-by',
@@ -1854,15 +1898,15 @@ spec:
                       maxLength: 63
                       pattern: ^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$
                       type: string
-                    description: Further labels of the pods, up to 32. The operator's
-                      own cannot be changed.
+                    description: Up to 32 additional labels for the pods. The operator's
+                      labels cannot be overridden.
                     maxProperties: 32
                     nullable: true
                     type: object
                     x-kubernetes-validations:
                     - message: 'a key must be a valid label or annotation key and
-                        none of the operator''s own: app.kubernetes.io/name, instance
-                        and managed-by, and natstoken.dev/*'
+                        must not be reserved: app.kubernetes.io/name, app.kubernetes.io/instance,
+                        app.kubernetes.io/managed-by, controller-revision-hash, natstoken.dev/*'
                       rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
                         && !k.startsWith('natstoken.dev/') && !(k in ['app.kubernetes.io/name',
                         'app.kubernetes.io/instance', 'app.kubernetes.io/managed-by',
@@ -1872,8 +1916,7 @@ spec:
                       maxLength: 63
                       pattern: ^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$
                       type: string
-                    description: Labels that a node must have to run a server, up
-                      to 32.
+                    description: Up to 32 labels that a node must have to run a server.
                     maxProperties: 32
                     nullable: true
                     type: object
@@ -1881,15 +1924,15 @@ spec:
                     - message: a key must be a valid label key
                       rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))
                   priorityClassName:
-                    description: Name of a PriorityClass for the pods.
+                    description: 'PriorityClass of the pods. Default: the cluster''s
+                      default priority.'
                     maxLength: 253
                     pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
                     type: string
                   resources:
-                    description: What the server container asks for and may use; nothing
-                      is set if absent. With a memory limit the server also gets GOMEMLIMIT,
-                      nine tenths of it, so that it collects garbage before the kernel
-                      kills it.
+                    description: 'Resource requests and limits of the server container.
+                      A memory limit also sets GOMEMLIMIT to 90% of the limit, which
+                      reduces the risk of an OOM kill. Default: none.'
                     nullable: true
                     properties:
                       limits:
@@ -1901,7 +1944,8 @@ spec:
                           minimum: 0
                           pattern: ^[0-9]{1,12}(\.[0-9]{1,9})?(([KMGTPE]i)|[mkMGTPE])?$
                           x-kubernetes-int-or-string: true
-                        description: 'What may be used at most, such as {memory: 1Gi}.'
+                        description: 'Maximum resources that the container can use,
+                          such as {memory: 1Gi}.'
                         maxProperties: 32
                         nullable: true
                         type: object
@@ -1917,8 +1961,8 @@ spec:
                           minimum: 0
                           pattern: ^[0-9]{1,12}(\.[0-9]{1,9})?(([KMGTPE]i)|[mkMGTPE])?$
                           x-kubernetes-int-or-string: true
-                        description: 'What a node must have free, such as {cpu: 500m,
-                          memory: 256Mi}.'
+                        description: 'Resources reserved for the container, such as
+                          {cpu: 500m, memory: 256Mi}. Must not exceed limits.'
                         maxProperties: 32
                         nullable: true
                         type: object
@@ -1927,55 +1971,56 @@ spec:
                           rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))
                     type: object
                     x-kubernetes-validations:
-                    - message: a request must not be higher than the limit of the
-                        same name
+                    - message: a request must not exceed the limit for the same resource.
+                        Decrease the request or increase the limit
                       rule: '!has(self.requests) || !has(self.limits) || self.requests.all(k,
                         !(k in self.limits) || [{''requests'': self.requests[k], ''limits'':
                         self.limits[k]}].all(p, !isQuantity(string(p.requests)) ||
                         !isQuantity(string(p.limits)) || quantity(string(p.requests)).compareTo(quantity(string(p.limits)))
                         <= 0))'
                   runAsUser:
-                    description: Number of the user and of the group that the servers
-                      run as and own their volumes as, 1000 by default. Never root.
+                    description: 'User and group ID that runs the servers and owns
+                      their volumes. Cannot be 0 (root) or be combined with userFromPlatform.
+                      Default: 1000.'
                     maximum: 2147483647
                     minimum: 1
                     type: integer
                   serviceAccountName:
-                    description: 'Name of a ServiceAccount of this namespace for the
-                      pods, default if absent: for its pull secrets, and for policies
-                      that go by it. Its token is never mounted.'
+                    description: 'ServiceAccount of the pods, for image pull secrets
+                      and identity-based policies. Its API token is not mounted. Default:
+                      the ServiceAccount named default.'
                     maxLength: 253
                     minLength: 1
                     pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
                     type: string
                   tolerations:
-                    description: Taints of nodes that the servers put up with, up
-                      to 32, as in any pod.
+                    description: Up to 32 tolerations, in the same format as in a
+                      Pod.
                     items:
                       properties:
                         effect:
-                          description: The effect of the taint; each, if absent.
+                          description: 'Taint effect to match. Default: all effects.'
                           enum:
                           - NoSchedule
                           - PreferNoSchedule
                           - NoExecute
                           type: string
                         key:
-                          description: The label, field or taint that it is about.
+                          description: Key of the label, field or taint to match.
                           maxLength: 317
                           type: string
                         operator:
-                          description: How the key relates to what stands beside it.
+                          description: Comparison to apply to the key and its value.
                           enum:
                           - Exists
                           - Equal
                           type: string
                         tolerationSeconds:
-                          description: How many seconds a NoExecute taint is tolerated;
-                            for ever, if absent.
+                          description: 'Seconds until a NoExecute taint evicts the
+                            pod. Default: no eviction.'
                           type: integer
                         value:
-                          description: The value of the taint; none with Exists.
+                          description: Taint value to match. Omit for the Exists operator.
                           maxLength: 63
                           type: string
                       type: object
@@ -1983,29 +2028,31 @@ spec:
                     nullable: true
                     type: array
                   topologySpreadConstraints:
-                    description: 'How the servers spread over nodes and zones, up
-                      to 8, as in any pod. Absent: over nodes, as far as there are
-                      any (kubernetes.io/hostname, ScheduleAnyway); an empty list:
-                      no rule. One without a labelSelector counts the servers of this
-                      resource.'
+                    description: 'Up to 8 topology spread constraints, in the same
+                      format as in a Pod. A constraint without a labelSelector selects
+                      this resource''s servers. An empty list sets no constraint.
+                      Default: spread across nodes where possible (kubernetes.io/hostname,
+                      ScheduleAnyway).'
                     items:
                       properties:
                         labelSelector:
-                          description: Selects pods by their labels.
+                          description: Selects the pods that this rule considers,
+                            by label.
                           nullable: true
                           properties:
                             matchExpressions:
-                              description: Requirements on labels; all must hold.
+                              description: Label requirements, all of which must be
+                                met.
                               items:
                                 properties:
                                   key:
-                                    description: The label, field or taint that it
-                                      is about.
+                                    description: Key of the label, field or taint
+                                      to match.
                                     maxLength: 317
                                     type: string
                                   operator:
-                                    description: How the key relates to what stands
-                                      beside it.
+                                    description: Comparison to apply to the key and
+                                      its value.
                                     enum:
                                     - In
                                     - NotIn
@@ -2015,8 +2062,8 @@ spec:
                                     - Lt
                                     type: string
                                   values:
-                                    description: The values to compare with; none
-                                      for Exists and DoesNotExist.
+                                    description: Values to compare with. Omit for
+                                      Exists and DoesNotExist.
                                     items:
                                       maxLength: 63
                                       type: string
@@ -2034,8 +2081,8 @@ spec:
                               additionalProperties:
                                 maxLength: 63
                                 type: string
-                              description: Labels that it must have, each with this
-                                value.
+                              description: Labels that a selected object must all
+                                have.
                               maxProperties: 8
                               nullable: true
                               type: object
@@ -2044,8 +2091,8 @@ spec:
                                 rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))
                           type: object
                         matchLabelKeys:
-                          description: Labels of the new pod whose values the pods
-                            in question must share.
+                          description: Label keys whose values must be equal on the
+                            new pod and matched pods.
                           items:
                             maxLength: 317
                             type: string
@@ -2053,34 +2100,38 @@ spec:
                           nullable: true
                           type: array
                         maxSkew:
-                          description: By how many pods two places may differ.
+                          description: Maximum difference in pod count between topology
+                            domains; at least 1.
                           minimum: 1
                           type: integer
                         minDomains:
-                          description: How many places there should be at least.
+                          description: 'Minimum number of topology domains to spread
+                            across. Default: 1.'
                           type: integer
                         nodeAffinityPolicy:
-                          description: Whether places count that nodeAffinity leaves
-                            out (Ignore).
+                          description: 'Whether the skew calculation excludes (Honor)
+                            or includes (Ignore) nodes that do not match the pod''s
+                            node affinity or selector. Default: Honor.'
                           enum:
                           - Honor
                           - Ignore
                           type: string
                         nodeTaintsPolicy:
-                          description: Whether places count whose taints keep it out
-                            (Ignore).
+                          description: 'Whether the skew calculation excludes (Honor)
+                            or includes (Ignore) nodes with taints that the pod does
+                            not tolerate. Default: Ignore.'
                           enum:
                           - Honor
                           - Ignore
                           type: string
                         topologyKey:
-                          description: 'Label of nodes: those with the same value
-                            of it are one place, such as a zone.'
+                          description: Node label whose values define the topology
+                            domains, such as zones.
                           maxLength: 317
                           type: string
                         whenUnsatisfiable:
-                          description: Whether a pod waits (DoNotSchedule) or goes
-                            elsewhere (ScheduleAnyway).
+                          description: Whether a pod that would violate the constraint
+                            stays Pending (DoNotSchedule) or is scheduled (ScheduleAnyway).
                           enum:
                           - DoNotSchedule
                           - ScheduleAnyway
@@ -2094,37 +2145,39 @@ spec:
                     nullable: true
                     type: array
                   userFromPlatform:
-                    description: Whether user and groups are left to the platform,
-                      as OpenShift wants it, which gives each namespace numbers of
-                      its own; false by default. Elsewhere the image must then name
-                      a user, which nats-server's own does not.
+                    description: 'Leaves user and group IDs unset so that the platform
+                      can assign them, as OpenShift requires. On other platforms the
+                      image must then specify a non-root user, which the official
+                      nats image does not. Default: false.'
                     type: boolean
                 type: object
                 x-kubernetes-validations:
-                - message: 'pod.runAsUser cannot go with pod.userFromPlatform: the
-                    platform would set another'
+                - message: pod.runAsUser cannot be combined with pod.userFromPlatform.
+                    Remove one of the two fields
                   rule: '!has(self.runAsUser) || !has(self.userFromPlatform) || !self.userFromPlatform'
               replicas:
-                description: Number of NATS servers, 1 to 64, 1 by default. More than
-                  one form a full-mesh NATS cluster.
+                description: 'Number of NATS servers, from 1 to 64. Two or more form
+                  a full-mesh NATS cluster. With jetstream, the number cannot be decreased,
+                  or increased from 1. Default: 1.'
                 maximum: 64
                 minimum: 1
                 type: integer
               requireProof:
-                description: 'Whether servers that could not be proved (Verified is
-                  Unknown) are not Ready; false by default: readiness then decides.'
+                description: 'Keeps Ready false while the operator cannot verify token
+                  authentication (Verified is Unknown). If false, pod readiness is
+                  sufficient in that case. Default: false.'
                 type: boolean
               rotation:
-                description: When the token changes by itself, and how long the former
-                  one works beside it.
+                description: Schedule and overlap period of token rotations.
                 nullable: true
                 properties:
                   interval:
-                    description: 'How long a token is used at most, such as 720h;
-                      up to a tenth is taken off, so that many resources do not rotate
-                      together. 1m or longer. Absent: the token changes only when
-                      asked. Not with token.existingSecret, which changes when its
-                      owner changes it.'
+                    description: 'Time between scheduled rotations, such as 720h;
+                      at least 1m. A rotation is due up to 10% early, so that resources
+                      do not all rotate at once. This is not a maximum token age:
+                      rotation.window can delay a rotation, and the token stays valid
+                      until the rotation ends. Cannot be combined with token.existingSecret.
+                      Default: no scheduled rotation.'
                     maxLength: 20
                     minLength: 2
                     pattern: ^([0-9]{1,5}h)?([0-9]{1,6}m)?([0-9]{1,7}s)?$
@@ -2134,30 +2187,31 @@ spec:
                       rule: size(self) < 2 || !self.matches('^([0-9]{1,5}h)?([0-9]{1,6}m)?([0-9]{1,7}s)?$')
                         || duration(self) >= duration('1m')
                   overlap:
-                    description: 'How long the former token works beside the new one,
-                      such as 10m (the default; the interval if that is shorter).
-                      It ends early when no client is connected with the former token
-                      any more, but not before 90s. 0s: the former token stops working
-                      server by server.'
+                    description: 'How long both the previous and the new token are
+                      accepted. Must not exceed interval. After 90s, the overlap ends
+                      early if no client uses the previous token. With 0s, each server
+                      rejects the previous token as soon as it restarts. Default:
+                      10m, or interval if that is shorter.'
                     maxLength: 20
                     minLength: 2
                     pattern: ^([0-9]{1,5}h)?([0-9]{1,6}m)?([0-9]{1,7}s)?$
                     type: string
                   surge:
-                    description: 'With one replica: a second server runs for the time
-                      of the overlap, so that both tokens work. true by default. false,
-                      and always with jetstream: a new token cuts the clients while
-                      the only server restarts. Without effect with more replicas.'
+                    description: 'With 1 replica, runs a temporary second server during
+                      a rotation so that both tokens work. If false, and always with
+                      jetstream, a rotation causes downtime while the single server
+                      restarts. Ignored with 2 or more replicas. Default: true.'
                     type: boolean
                   window:
-                    description: When rotations of interval may begin; one that is
-                      missed waits for the next time. Any time if absent. Rotations
-                      by request, and of a token that was discarded, do not wait.
+                    description: 'Maintenance window in which scheduled rotations
+                      can start. A missed rotation starts in the next window. Does
+                      not delay manual rotation or revocation. Requires interval.
+                      Default: any time.'
                     nullable: true
                     properties:
                       days:
-                        description: Days on which it opens, such as [Saturday, Sunday].
-                          Every day if absent.
+                        description: 'Days on which the window opens, such as [Saturday,
+                          Sunday]. Default: every day.'
                         items:
                           enum:
                           - Friday
@@ -2172,35 +2226,37 @@ spec:
                         minItems: 1
                         type: array
                       duration:
-                        description: 'How long it stays open, such as 4h: 1m to 24h.
-                          A rotation that has begun goes on; where it should end within,
-                          too, let it be twice as long as overlap.'
+                        description: Length of the window, from 1m to 24h. A rotation
+                          in progress continues after the window closes. To leave
+                          it time to finish within the window, use at least twice
+                          rotation.overlap.
                         maxLength: 20
                         minLength: 2
                         pattern: ^([0-9]{1,5}h)?([0-9]{1,6}m)?([0-9]{1,7}s)?$
                         type: string
                         x-kubernetes-validations:
-                        - message: rotation.window.duration must be 1m to 24h
+                        - message: rotation.window.duration must be between 1m and
+                            24h
                           rule: size(self) < 2 || !self.matches('^([0-9]{1,5}h)?([0-9]{1,6}m)?([0-9]{1,7}s)?$')
                             || (duration(self) >= duration('1m') && duration(self)
                             <= duration('24h'))
                       start:
-                        description: When it opens by the clocks of timeZone, such
-                          as 02:00. In the night in which summer time begins, a time
-                          that they skip comes as much later.
+                        description: Time at which the window opens, as HH:MM in timeZone.
+                          A time that daylight saving time skips is moved forward
+                          by the length of the gap.
                         maxLength: 5
                         minLength: 5
                         pattern: ^([01][0-9]|2[0-3]):[0-5][0-9]$
                         type: string
                       timeZone:
-                        description: Whose clocks start means, by its name in the
-                          time zone database, such as Europe/Berlin. UTC by default.
+                        description: 'IANA time zone of the window, such as Europe/Berlin.
+                          Default: UTC.'
                         maxLength: 32
                         pattern: ^[A-Za-z][-+A-Za-z0-9_]*(/[-+A-Za-z0-9_]+){0,2}$
                         type: string
                         x-kubernetes-validations:
-                        - message: rotation.window.timeZone must be a name of the
-                            time zone database, such as Europe/Berlin
+                        - message: rotation.window.timeZone must be an IANA time zone
+                            name, such as Europe/Berlin
                           rule: '!self.matches(''^[A-Za-z][-+A-Za-z0-9_]*(/[-+A-Za-z0-9_]+){0,2}$'')
                             || (self != ''Local'' && timestamp(''2026-01-01T00:00:00Z'').getHours(self)
                             >= 0)'
@@ -2211,36 +2267,38 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - message: 'rotation.overlap must not be longer than rotation.interval:
-                    the next rotation would be due before the former token is gone'
+                    the next rotation would be due before the current one ends. Decrease
+                    overlap or increase interval'
                   rule: '!has(self.interval) || !has(self.overlap) || [self.interval,
                     self.overlap].exists(d, size(d) < 2 || !d.matches(''^([0-9]{1,5}h)?([0-9]{1,6}m)?([0-9]{1,7}s)?$''))
                     || duration(self.overlap) <= duration(self.interval)'
-                - message: 'rotation.window needs rotation.interval: rotations that
-                    somebody asks for do not wait for it'
+                - message: 'rotation.window requires rotation.interval: it applies
+                    only to scheduled rotations. Set an interval or remove the window'
                   rule: '!has(self.window) || has(self.interval)'
               serverRef:
-                description: A StatefulSet of nats-servers that somebody else runs,
-                  such as that of the official chart. The operator then makes the
-                  token Secret and the ConfigMap NAME-nats-auth with the authorization
-                  block, which your nats.conf includes, and restarts the pods by an
-                  annotation of their template. Only token, rotation.interval, rotation.window,
+                description: Enables attach mode, which manages the token of an existing
+                  NATS StatefulSet, such as one from the official Helm chart. The
+                  operator creates the token Secret and the ConfigMap NAME-nats-auth,
+                  whose authorization block your nats.conf must include. It restarts
+                  the servers by annotating the pod template. Rotations have no overlap.
+                  Can be combined only with token, rotation.interval, rotation.window,
                   authTimeout, commonLabels, clusterDomain, requireProof, paused and
-                  allowedNamespaces go with it. Cannot be added or removed later,
-                  and its name not changed.
+                  allowedNamespaces. Cannot be added or removed after creation.
                 nullable: true
                 properties:
                   caSecretName:
-                    description: Name of a Secret in the namespace of this resource
-                      whose ca.crt vouches for the certificates of these servers.
-                      With it they are proved over TLS and clients get that ca.crt;
-                      without it, servers with TLS are not shown the token, and Verified
-                      stays Unknown.
+                    description: Name of a Secret in this namespace whose ca.crt contains
+                      the CA of the server certificates. The operator uses it to verify
+                      authentication over TLS and publishes it to clients. If unset,
+                      the operator does not send the token to servers that use TLS,
+                      and Verified stays Unknown.
                     maxLength: 253
                     minLength: 1
                     pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
                     type: string
                   name:
                     description: Name of a StatefulSet in the namespace of this resource.
+                      Immutable.
                     maxLength: 253
                     minLength: 1
                     pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
@@ -2249,57 +2307,59 @@ spec:
                 - name
                 type: object
               service:
-                description: The Service for clients.
+                description: Settings for the client Service.
                 nullable: true
                 properties:
                   annotations:
                     additionalProperties:
                       maxLength: 4096
                       type: string
-                    description: Further annotations of the Service, up to 32 and
-                      16384 characters, such as those that a cloud's load balancer
-                      reads.
+                    description: Up to 32 additional annotations for the Service,
+                      such as cloud load balancer settings, with at most 16384 characters
+                      in total.
                     maxProperties: 32
                     nullable: true
                     type: object
                     x-kubernetes-validations:
-                    - message: all annotations together may have up to 16384 characters
+                    - message: annotation keys and values must not exceed 16384 characters
+                        in total
                       rule: '[self.map(k, size(k) + size(self[k]))].all(sizes, sizes.sum()
                         <= 16384)'
                     - message: 'a key must be a valid label or annotation key and
-                        none of the operator''s own: app.kubernetes.io/name, instance
-                        and managed-by, and natstoken.dev/*'
+                        must not be reserved: app.kubernetes.io/name, app.kubernetes.io/instance,
+                        app.kubernetes.io/managed-by, controller-revision-hash, natstoken.dev/*'
                       rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
                         && !k.startsWith('natstoken.dev/') && !(k in ['app.kubernetes.io/name',
                         'app.kubernetes.io/instance', 'app.kubernetes.io/managed-by',
                         'controller-revision-hash']))
                   externalHost:
-                    description: Name or IPv4 address under which clients outside
-                      of Kubernetes reach the Service. It is added to url and servers
-                      of the token Secret, after the servers themselves. You see to
-                      its DNS entry.
+                    description: 'DNS name or IPv4 address at which external clients
+                      reach the Service. It is appended to the url and servers keys
+                      of the token Secret. The operator does not create a DNS record.
+                      Default: none.'
                     maxLength: 253
                     minLength: 1
                     pattern: ^([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?\.)*[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
                     type: string
                   externalPort:
-                    description: Port that goes with externalHost; if absent, nodePort
-                      with type NodePort, else 4222.
+                    description: 'Port published with externalHost. Default: nodePort
+                      if it is set and type is NodePort, otherwise 4222.'
                     maximum: 65535
                     minimum: 1
                     type: integer
                   externalTrafficPolicy:
-                    description: Whether traffic from outside may go over other nodes
-                      (Cluster, the default) or only to servers on the node where
-                      it arrives (Local), which keeps the client's address.
+                    description: 'Whether external traffic is routed to any server
+                      (Cluster) or only to servers on the receiving node (Local).
+                      Local preserves the client IP address. Requires type NodePort
+                      or LoadBalancer. Default: Cluster.'
                     enum:
                     - Cluster
                     - Local
                     type: string
                   ipFamilyPolicy:
-                    description: Whether the Service has addresses of one family (SingleStack,
-                      the default), of IPv4 and IPv6 where Kubernetes has both (PreferDualStack),
-                      or of both in any case (RequireDualStack).
+                    description: 'Whether the Service uses one IP family (SingleStack),
+                      both IPv4 and IPv6 if available (PreferDualStack), or always
+                      both (RequireDualStack). Default: SingleStack.'
                     enum:
                     - PreferDualStack
                     - RequireDualStack
@@ -2310,33 +2370,36 @@ spec:
                       maxLength: 63
                       pattern: ^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$
                       type: string
-                    description: Further labels of the Service, up to 32. The operator's
-                      own cannot be changed.
+                    description: Up to 32 additional labels for the Service. The operator's
+                      labels cannot be overridden.
                     maxProperties: 32
                     nullable: true
                     type: object
                     x-kubernetes-validations:
                     - message: 'a key must be a valid label or annotation key and
-                        none of the operator''s own: app.kubernetes.io/name, instance
-                        and managed-by, and natstoken.dev/*'
+                        must not be reserved: app.kubernetes.io/name, app.kubernetes.io/instance,
+                        app.kubernetes.io/managed-by, controller-revision-hash, natstoken.dev/*'
                       rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
                         && !k.startsWith('natstoken.dev/') && !(k in ['app.kubernetes.io/name',
                         'app.kubernetes.io/instance', 'app.kubernetes.io/managed-by',
                         'controller-revision-hash']))
                   leafNodesNodePort:
-                    description: Like nodePort, for leaf nodes. Needs leafNodes.enabled.
+                    description: 'Node port for leaf nodes. Requires leafNodes.enabled
+                      and type NodePort or LoadBalancer. Default: assigned by Kubernetes.'
                     maximum: 65535
                     minimum: 1
                     type: integer
                   loadBalancerClass:
-                    description: Which load balancer takes care of the Service, the
-                      default one if absent. Cannot be changed while type is LoadBalancer.
+                    description: 'Load balancer implementation. Requires type LoadBalancer,
+                      and cannot change while the Service has that type. Default:
+                      the cluster''s default implementation.'
                     maxLength: 253
                     pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$
                     type: string
                   loadBalancerSourceRanges:
-                    description: Networks from which the load balancer lets in clients,
-                      such as 203.0.113.0/24, up to 64; all if absent.
+                    description: 'Up to 64 CIDR ranges from which the load balancer
+                      accepts clients, such as 203.0.113.0/24. Requires type LoadBalancer.
+                      Default: all sources.'
                     items:
                       maxLength: 49
                       pattern: ^[0-9a-fA-F.:]{2,45}/[0-9]{1,3}$
@@ -2345,42 +2408,44 @@ spec:
                     nullable: true
                     type: array
                   mqttNodePort:
-                    description: Like nodePort, for MQTT clients. Needs mqtt.enabled.
+                    description: 'Node port for MQTT clients. Requires mqtt.enabled
+                      and type NodePort or LoadBalancer. Default: assigned by Kubernetes.'
                     maximum: 65535
                     minimum: 1
                     type: integer
                   nodePort:
-                    description: Port at every node, within the Kubernetes cluster's
-                      range (30000 to 32767 as a rule); any free one if absent.
+                    description: 'Node port for NATS clients, within the cluster''s
+                      node port range (usually 30000 to 32767). Requires type NodePort
+                      or LoadBalancer. Default: assigned by Kubernetes.'
                     maximum: 65535
                     minimum: 1
                     type: integer
                   type:
-                    description: 'How the Service is reached: ClusterIP (the default)
-                      within the cluster, NodePort at every node, LoadBalancer from
-                      outside.'
+                    description: 'Service type. NodePort and LoadBalancer expose the
+                      servers outside the Kubernetes cluster. Default: ClusterIP.'
                     enum:
                     - ClusterIP
                     - LoadBalancer
                     - NodePort
                     type: string
                   websocketNodePort:
-                    description: Like nodePort, for WebSocket clients. Needs websocket.enabled.
+                    description: 'Node port for WebSocket clients. Requires websocket.enabled
+                      and type NodePort or LoadBalancer. Default: assigned by Kubernetes.'
                     maximum: 65535
                     minimum: 1
                     type: integer
                 type: object
                 x-kubernetes-validations:
                 - message: service.loadBalancerClass and service.loadBalancerSourceRanges
-                    need service.type LoadBalancer
+                    require service.type LoadBalancer
                   rule: (has(self.type) && self.type == 'LoadBalancer') || !(has(self.loadBalancerClass)
                     || has(self.loadBalancerSourceRanges))
-                - message: service.nodePort and service.externalTrafficPolicy need
+                - message: service.nodePort and service.externalTrafficPolicy require
                     service.type NodePort or LoadBalancer
                   rule: (has(self.type) && self.type != 'ClusterIP') || !(has(self.nodePort)
                     || has(self.externalTrafficPolicy))
                 - message: service.websocketNodePort, service.mqttNodePort and service.leafNodesNodePort
-                    need service.type NodePort or LoadBalancer
+                    require service.type NodePort or LoadBalancer
                   rule: (has(self.type) && self.type != 'ClusterIP') || !(has(self.websocketNodePort)
                     || has(self.mqttNodePort) || has(self.leafNodesNodePort))
                 - message: service.nodePort, service.websocketNodePort, service.mqttNodePort
@@ -2398,22 +2463,24 @@ spec:
                     && oldSelf.type == ''LoadBalancer'') || (has(self.loadBalancerClass)
                     ? self.loadBalancerClass : '''') == (has(oldSelf.loadBalancerClass)
                     ? oldSelf.loadBalancerClass : '''')'
-                - message: service.externalPort needs service.externalHost
+                - message: service.externalPort requires service.externalHost
                   rule: '!has(self.externalPort) || has(self.externalHost)'
               tls:
-                description: TLS of the servers; none if absent.
+                description: 'TLS settings for client connections and cluster routes.
+                  Default: no TLS.'
                 nullable: true
                 properties:
                   routes:
-                    description: TLS between the servers; without it routes are not
-                      encrypted. To begin or end with it parts the servers in two
-                      groups while they roll.
+                    description: 'TLS for the routes between servers. Enabling or
+                      disabling it partitions the NATS cluster until the rolling update
+                      completes. Default: routes are not encrypted.'
                     nullable: true
                     properties:
                       secretName:
-                        description: Name of a Secret like that of spec.tls.secretName;
-                          it may be the same one. It needs ca.crt, and its certificate
-                          must be fit for a server and a client.
+                        description: Name of a Secret in this namespace with tls.crt,
+                          tls.key and ca.crt. Can be the same as spec.tls.secretName.
+                          The certificate must be valid for both server and client
+                          authentication.
                         maxLength: 253
                         minLength: 1
                         pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
@@ -2422,52 +2489,54 @@ spec:
                     - secretName
                     type: object
                   secretName:
-                    description: 'Name of a Secret in the namespace of this resource,
-                      in cert-manager''s layout: tls.crt, tls.key and, unless a public
-                      authority signed it, ca.crt. Clients of every kind and leaf
-                      nodes then need TLS. The certificate must have the names that
-                      url of the token Secret names; a new one is taken up by a roll.'
+                    description: Name of a Secret in this namespace with tls.crt,
+                      tls.key and, for a private CA, ca.crt, as cert-manager creates
+                      it. All clients and leaf nodes must then use TLS. The certificate
+                      must cover the host names in the url key of the token Secret.
+                      Renewing it triggers a rolling update.
                     maxLength: 253
                     minLength: 1
                     pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
                     type: string
                   verifyClients:
-                    description: 'Whether clients also need a certificate that ca.crt
-                      of the Secret has signed (verify), false by default. The token
-                      is needed all the same. The servers'' own certificate must be
-                      fit for a client too: the operator logs in with it.'
+                    description: 'Requires a client certificate signed by ca.crt in
+                      addition to the token (verify). The server certificate must
+                      also be valid for client authentication, because the operator
+                      uses it to connect. Default: false.'
                     type: boolean
                 required:
                 - secretName
                 type: object
               token:
-                description: The token that clients need.
+                description: Source of the authentication token, and settings for
+                  the Secret that publishes it to clients.
                 nullable: true
                 properties:
                   bcryptCost:
-                    description: bcrypt cost of the hash in the servers' configuration,
-                      4 to 14. The servers pay it at every login. 4 by default for
-                      a generated token, which no cost makes safer, and 10 for a token
-                      of your own.
+                    description: 'The bcrypt cost of the token hash in the server
+                      configuration, from 4 to 14. A higher cost uses more server
+                      CPU for every login and does not make a generated token safer.
+                      Default: 4 for a generated token, 10 for a token that you supply.'
                     maximum: 14
                     minimum: 4
                     type: integer
                   deletionPolicy:
-                    description: Whether the token Secret goes with this resource
-                      (Delete, the default) or stays (Retain).
+                    description: 'Whether the token Secret is deleted (Delete) or
+                      kept (Retain) when this resource is deleted. Default: Delete.'
                     enum:
                     - Delete
                     - Retain
                     type: string
                   existingSecret:
-                    description: 'A Secret of yours that holds the token. The operator
-                      only reads it; clients still use the Secret named in status.token.secretName.
-                      Absent: the operator generates a token of 256 random bits.'
+                    description: 'Reads the token from a Secret that you manage. The
+                      operator does not modify that Secret, and clients still use
+                      the one in status.token.secretName. Default: the operator generates
+                      a random 256-bit token.'
                     nullable: true
                     properties:
                       key:
-                        description: Key of that Secret that holds the token, token
-                          by default.
+                        description: 'Key in the Secret that contains the token. Default:
+                          token.'
                         maxLength: 253
                         minLength: 1
                         pattern: ^[-._a-zA-Z0-9]+$
@@ -2482,28 +2551,28 @@ spec:
                     - name
                     type: object
                   secret:
-                    description: 'What else the Secret for clients carries: labels
-                      and annotations for tools that look for them, and keys in the
-                      form in which an application reads them.'
+                    description: Additional labels, annotations and templated keys
+                      for the token Secret.
                     nullable: true
                     properties:
                       annotations:
                         additionalProperties:
                           maxLength: 4096
                           type: string
-                        description: Further annotations of the Secret, up to 32 and
-                          16384 characters, such as those of a tool that copies it
-                          to other namespaces.
+                        description: Up to 32 additional annotations for the Secret,
+                          with at most 16384 characters in total.
                         maxProperties: 32
                         nullable: true
                         type: object
                         x-kubernetes-validations:
-                        - message: all annotations together may have up to 16384 characters
+                        - message: annotation keys and values must not exceed 16384
+                            characters in total
                           rule: '[self.map(k, size(k) + size(self[k]))].all(sizes,
                             sizes.sum() <= 16384)'
                         - message: 'a key must be a valid label or annotation key
-                            and none of the operator''s own: app.kubernetes.io/name,
-                            instance and managed-by, and natstoken.dev/*'
+                            and must not be reserved: app.kubernetes.io/name, app.kubernetes.io/instance,
+                            app.kubernetes.io/managed-by, controller-revision-hash,
+                            natstoken.dev/*'
                           rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
                             && !k.startsWith('natstoken.dev/') && !(k in ['app.kubernetes.io/name',
                             'app.kubernetes.io/instance', 'app.kubernetes.io/managed-by',
@@ -2513,15 +2582,17 @@ spec:
                           maxLength: 63
                           pattern: ^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$
                           type: string
-                        description: Further labels of the Secret, up to 32. The operator's
-                          own cannot be changed; these win over commonLabels.
+                        description: Up to 32 additional labels for the Secret, which
+                          take precedence over commonLabels. The operator's labels
+                          cannot be overridden.
                         maxProperties: 32
                         nullable: true
                         type: object
                         x-kubernetes-validations:
                         - message: 'a key must be a valid label or annotation key
-                            and none of the operator''s own: app.kubernetes.io/name,
-                            instance and managed-by, and natstoken.dev/*'
+                            and must not be reserved: app.kubernetes.io/name, app.kubernetes.io/instance,
+                            app.kubernetes.io/managed-by, controller-revision-hash,
+                            natstoken.dev/*'
                           rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
                             && !k.startsWith('natstoken.dev/') && !(k in ['app.kubernetes.io/name',
                             'app.kubernetes.io/instance', 'app.kubernetes.io/managed-by',
@@ -2530,56 +2601,57 @@ spec:
                         additionalProperties:
                           maxLength: 8192
                           type: string
-                        description: Further keys of the Secret, up to 32, each with
-                          its text, in which {{token}}, {{servers}}, {{url}}, {{host}},
-                          {{port}} and {{ca}} stand for what the Secret has under
-                          token, servers, url, host, port and ca.crt. Up to 16384
-                          characters together, and 256 KiB when filled in.
+                        description: Up to 32 additional Secret keys, each with a
+                          template for its value. The placeholders {{token}}, {{servers}},
+                          {{url}}, {{host}} and {{port}} expand to the Secret keys
+                          of the same name, and {{ca}} to ca.crt. Limited to 16384
+                          characters in total, and to 256 KiB after expansion.
                         maxProperties: 32
                         nullable: true
                         type: object
                         x-kubernetes-validations:
-                        - message: all keys and texts together may have up to 16384
-                            characters
+                        - message: template keys and values must not exceed 16384
+                            characters in total
                           rule: '[self.map(k, size(k) + size(self[k]))].all(sizes,
                             sizes.sum() <= 16384)'
-                        - message: 'a key must be one of a Secret: up to 253 letters,
-                            digits, ''-'', ''_'' and ''.'''
+                        - message: 'each key must be a valid Secret key: at most 253
+                            letters, digits, ''-'', ''_'' and ''.'', not equal to
+                            ''.'' and not starting with ''..'''
                           rule: self.all(k, size(k) <= 253 && k.matches('^[-._a-zA-Z0-9]+$')
                             && k != '.' && !k.startsWith('..'))
-                        - message: 'a key must be none of those that the Secret has
-                            anyway: type, provider, host, port, servers, url, uri,
-                            ca.crt, token, next-token and previous-token'
+                        - message: the keys type, provider, host, port, servers, url,
+                            uri, ca.crt, token, next-token and previous-token are
+                            reserved Secret keys. Choose another key
                           rule: self.all(k, !(k in ['type', 'provider', 'host', 'port',
                             'servers', 'url', 'uri', 'ca.crt', 'token', 'next-token',
                             'previous-token']))
-                        - message: a text may have {{token}}, {{servers}}, {{url}},
-                            {{host}}, {{port}} and {{ca}}, and no other pair of opening
-                            braces
+                        - message: a template contains an unknown or unclosed placeholder.
+                            Use only {{token}}, {{servers}}, {{url}}, {{host}}, {{port}}
+                            and {{ca}}
                           rule: self.all(k, self[k].matches('^([^{]|[{][^{]|[{][{](token|servers|url|host|port|ca)[}][}])*[{]?$'))
                     type: object
                 type: object
               version:
-                description: Version of nats-server, 2.15.2 by default; also the tag
-                  of the image. 2.11.2 or newer.
+                description: 'Version of nats-server, used as the image tag. Must
+                  be 2.11.2 or newer. Default: 2.15.2.'
                 maxLength: 24
                 pattern: ^2\.[0-9]{1,3}\.[0-9]{1,3}(-(alpine[0-9.]{0,6}|scratch))?$
                 type: string
                 x-kubernetes-validations:
-                - message: 'version must be 2.11.2 or newer: older servers show the
-                    token in their monitoring pages and cannot tell which configuration
-                    they run'
+                - message: 'version must be 2.11.2 or newer: older servers expose
+                    the token on their monitoring endpoints and do not report which
+                    configuration they run'
                   rule: '!self.matches(''^2\\.[0-9]{1,3}\\.[0-9]{1,3}(-.*)?$'') ||
                     int(self.split(''-'')[0].split(''.'')[1]) > 11 || (int(self.split(''-'')[0].split(''.'')[1])
                     == 11 && int(self.split(''-'')[0].split(''.'')[2]) >= 2)'
               websocket:
-                description: The listener for WebSocket clients.
+                description: 'WebSocket listener settings. Default: disabled.'
                 nullable: true
                 properties:
                   allowedOrigins:
-                    description: Origins from which a browser's page may connect (allowed_origins),
-                      such as https://shop.example.com, up to 32; all if absent. Clients
-                      that send no origin are not asked.
+                    description: 'Up to 32 origins from which browsers can connect
+                      (allowed_origins), such as https://shop.example.com. Does not
+                      apply to clients that send no Origin header. Default: all origins.'
                     items:
                       maxLength: 267
                       pattern: ^https?://[A-Za-z0-9]([-A-Za-z0-9.]{0,251}[A-Za-z0-9])?(:[0-9]{1,5})?$
@@ -2588,17 +2660,17 @@ spec:
                     nullable: true
                     type: array
                   compression:
-                    description: Compress messages where the client can (compression),
-                      false by default.
+                    description: 'Compresses messages for clients that support it
+                      (compression). Default: false.'
                     type: boolean
                   enabled:
-                    description: 'Whether the servers also listen for WebSocket clients,
-                      on port 8080: with TLS if tls is set, otherwise without, which
-                      is for an Ingress in front to add. They need the same token.'
+                    description: Accepts WebSocket clients on port 8080, with the
+                      same token. The listener uses TLS if spec.tls is set. Otherwise
+                      it is unencrypted, and an Ingress can terminate TLS.
                     type: boolean
                   sameOrigin:
-                    description: Refuse browsers whose page comes from another host
-                      than the server (same_origin), false by default.
+                    description: 'Rejects browser connections whose Origin header
+                      does not match the requested host (same_origin). Default: false.'
                     type: boolean
                 required:
                 - enabled
@@ -2607,47 +2679,48 @@ spec:
           status:
             default:
               observedGeneration: -1
-            description: What the operator saw and proved. Names no token and no hash.
+            description: Observed state, reported by the operator. Contains no token
+              or hash.
             properties:
               binding:
-                description: 'Service Binding: the Secret that clients bind to.'
+                description: The Secret that workloads bind to through Service Binding.
                 properties:
                   name:
                     description: Name of the Secret.
                     type: string
                 type: object
               certificateExpiresAt:
-                description: When the first of the certificates of spec.tls expires
-                  (UTC, RFC 3339); absent without.
+                description: Earliest expiry time of the certificates in spec.tls
+                  (UTC, RFC 3339). Unset without TLS.
                 type: string
               claimSize:
-                description: Size that the PersistentVolumeClaims of the servers ask
-                  for, the largest if they differ; the size before while the storage
-                  cannot give it. Absent without jetstream.fileStore.
+                description: Largest size requested by the servers' PersistentVolumeClaims.
+                  Shows the previous size if the storage cannot provide a requested
+                  expansion. Unset without jetstream.fileStore.
                 maxLength: 32
                 type: string
               conditions:
-                description: Ready, Reconciling, Stalled and Verified, after kstatus,
-                  and Paused.
+                description: Conditions such as Ready, Reconciling, Stalled, Verified
+                  and Paused, which follow kstatus conventions.
                 items:
                   properties:
                     lastTransitionTime:
-                      description: Since when it has been so (UTC, RFC 3339).
+                      description: Time of the last status change (UTC, RFC 3339).
                       type: string
                     message:
-                      description: Why, in a sentence for people.
+                      description: Human-readable explanation of the condition.
                       type: string
                     observedGeneration:
-                      description: The metadata.generation that it speaks of.
+                      description: The metadata.generation that this condition describes.
                       type: integer
                     reason:
-                      description: Why, in one word for programs.
+                      description: Machine-readable cause of the condition's status.
                       type: string
                     status:
                       description: True, False or Unknown.
                       type: string
                     type:
-                      description: What the condition is about, such as Ready.
+                      description: Condition type, such as Ready.
                       type: string
                   required:
                   - type
@@ -2658,107 +2731,112 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               configDigest:
-                description: Digest of the configuration that the servers should run;
-                  /varz of each shows the same.
+                description: Digest of the desired server configuration. An up-to-date
+                  server reports the same digest at /varz.
                 type: string
               endpoint:
-                description: Address of the client Service, without a token.
+                description: Address of the client Service, without credentials.
                 type: string
               observedGeneration:
-                description: The metadata.generation that this status speaks of.
+                description: The metadata.generation that this status describes.
                 type: integer
               readyReplicas:
-                description: Number of server pods that are ready on the newest configuration.
+                description: Number of ready server pods that run the latest configuration.
                 type: integer
               replicas:
-                description: Number of server pods that exist, but for the second
-                  one of a rotation with one replica.
+                description: Number of server pods, excluding the temporary pod that
+                  rotation.surge adds.
                 type: integer
               rotation:
-                description: The rotation that runs; absent while none does.
+                description: Progress of the current rotation. Unset if no rotation
+                  is in progress.
                 properties:
                   fromGeneration:
-                    description: Number of the former token.
+                    description: Generation of the previous token.
                     type: integer
                   overlapEndsAt:
-                    description: When the former token stops working at the latest
-                      (UTC, RFC 3339); from the phase Overlap on.
+                    description: Deadline of the overlap (UTC, RFC 3339), after which
+                      a rolling update removes the previous token. Set from the Overlap
+                      phase onward.
                     type: string
                   phase:
-                    description: Prepare, Split, Overlap or Finish.
+                    description: 'Current phase: Prepare, Split, Overlap or Finish.'
                     type: string
                   previousTokenConnections:
-                    description: Clients that are connected with the former token;
-                      absent while unknown.
+                    description: Number of connections that use the previous token.
+                      Unset if unknown.
                     type: integer
                   reason:
-                    description: Why the token changes; as in token.reason.
+                    description: Cause of the rotation. See token.reason for the values.
                     type: string
                   startedAt:
-                    description: When the operator first reported it (UTC, RFC 3339).
+                    description: Time when the operator first reported the rotation
+                      (UTC, RFC 3339).
                     type: string
                   stragglers:
-                    description: Up to 20 of these clients.
+                    description: Up to 20 clients that are still connected with the
+                      previous token.
                     items:
                       properties:
                         ip:
-                          description: Address of the client.
+                          description: IP address of the client.
                           type: string
                         language:
-                          description: Language of its client library, or mqtt.
+                          description: Language of the client library, or mqtt.
                           type: string
                         name:
-                          description: The name that the client gave itself, or its
-                            client id with MQTT.
+                          description: Connection name set by the client, or its MQTT
+                            client ID.
                           type: string
                         namespace:
-                          description: Namespace of its pod; absent where that is
-                            unknown. Looked for here and in the namespaces that have
-                            the token by a NatsTokenAccess.
+                          description: Namespace of the client's pod, if known. The
+                            operator searches this namespace and those that receive
+                            the token through a NatsTokenAccess.
                           type: string
                         pod:
-                          description: Name of its pod; absent where that is unknown.
+                          description: Name of the client's pod, if known.
                           type: string
                         version:
-                          description: Version of its client library.
+                          description: Version of the client library.
                           type: string
                       type: object
                     type: array
                   toGeneration:
-                    description: Number of the new token.
+                    description: Generation of the new token.
                     type: integer
                 type: object
               selector:
                 description: Label selector of the server pods.
                 type: string
               servers:
-                description: The same of those that there should be, such as 3/3;
-                  for the column SERVERS.
+                description: Ready, up-to-date servers out of the desired number,
+                  such as 3/3.
                 type: string
               token:
-                description: The token in use, without its value.
+                description: Metadata of the published token. Does not include its
+                  value.
                 properties:
                   createdAt:
-                    description: When this token came into use (UTC, RFC 3339).
+                    description: Time when the token came into use (UTC, RFC 3339).
                     type: string
                   generation:
-                    description: Grows by one with every new token.
+                    description: Sequence number of the token, incremented for each
+                      new token.
                     type: integer
                   nextRotationAt:
-                    description: When the next scheduled rotation begins (UTC, RFC
-                      3339); absent without an interval.
+                    description: Start time of the next scheduled rotation (UTC, RFC
+                      3339). Unset without rotation.interval.
                     type: string
                   reason:
-                    description: 'Why it came into use: Created, Requested, Scheduled,
-                      ExistingSecretChanged, Edited, Discarded or OldCopy.'
+                    description: 'Cause of the last token change: Created, Requested,
+                      Scheduled, ExistingSecretChanged, Edited, Discarded or OldCopy.'
                     type: string
                   secretName:
-                    description: Secret from which clients take the token.
+                    description: Name of the Secret from which clients read the token.
                     type: string
                 type: object
               version:
-                description: Version of nats-server that runs on all servers; changes
-                  at the end of a roll.
+                description: Version of nats-server. Updated when a rollout completes.
                 type: string
             type: object
           metadata:
@@ -2769,20 +2847,20 @@ spec:
         type: object
         x-kubernetes-validations:
         - fieldPath: .metadata.name
-          message: 'metadata.name must start with a letter, contain only lower-case
-            letters, digits and ''-'', and have at most 47 characters: it becomes
-            part of Service and pod names'
+          message: 'metadata.name must start with a letter, contain only lowercase
+            letters, digits and ''-'', and have at most 47 characters: it is used
+            in Service and pod names'
           rule: self.metadata.name.matches('^[a-z]([-a-z0-9]{0,45}[a-z0-9])?$')
         - fieldPath: .spec.rotation.interval
-          message: 'spec.rotation.interval cannot go with spec.token.existingSecret:
-            that token changes when the owner of the Secret changes it'
+          message: spec.rotation.interval cannot be combined with spec.token.existingSecret.
+            Remove the interval, and rotate the token by updating your Secret
           rule: '!has(self.spec) || !has(self.spec.rotation) || !has(self.spec.rotation.interval)
             || !has(self.spec.token) || !has(self.spec.token.existingSecret)'
         - fieldPath: .spec.serverRef
-          message: 'spec.serverRef names servers that somebody else runs: only token,
-            rotation.interval, rotation.window, authTimeout, commonLabels, clusterDomain,
-            requireProof, paused and allowedNamespaces go with it. There is no overlap:
-            every server has one configuration'
+          message: spec.serverRef cannot be combined with server settings, rotation.overlap
+            or rotation.surge. Remove all other fields except token, rotation.interval,
+            rotation.window, authTimeout, commonLabels, clusterDomain, requireProof,
+            paused and allowedNamespaces
           rule: '!has(self.spec) || !has(self.spec.serverRef) || !has(self.spec.serverRef.name)
             || !(has(self.spec.replicas) || has(self.spec.version) || has(self.spec.image)
             || has(self.spec.limits) || has(self.spec.logging) || has(self.spec.pod)
@@ -2791,40 +2869,44 @@ spec:
             || has(self.spec.tls) || has(self.spec.monitoring) || (has(self.spec.rotation)
             && (has(self.spec.rotation.overlap) || has(self.spec.rotation.surge))))'
         - fieldPath: .spec.serverRef
-          message: 'spec.serverRef cannot be added, changed or removed: make another
-            NatsTokenAuth instead'
+          message: spec.serverRef cannot be added, changed or removed after creation,
+            except for caSecretName. Create a new NatsTokenAuth instead
           rule: '(has(self.spec) && has(self.spec.serverRef) && has(self.spec.serverRef.name)
             ? self.spec.serverRef.name : '''') == (has(oldSelf.spec) && has(oldSelf.spec.serverRef)
             && has(oldSelf.spec.serverRef.name) ? oldSelf.spec.serverRef.name : '''')'
         - fieldPath: .spec.jetstream
-          message: 'spec.jetstream cannot be added to or taken from a resource that
-            exists: while its servers restart one by one, those that store could not
-            agree. Create another NatsTokenAuth with it and move the clients'
+          message: 'spec.jetstream cannot be added or removed after creation: JetStream
+            would have no quorum during the rolling update. Create a NatsTokenAuth
+            with a different name and migrate the clients'
           rule: (has(self.spec) && has(self.spec.jetstream)) == (has(oldSelf.spec)
             && has(oldSelf.spec.jetstream))
         - fieldPath: .spec.jetstream.fileStore
-          message: 'spec.jetstream.fileStore cannot be added to or taken from a resource
-            that exists: a StatefulSet keeps its kind of volumes. Create another NatsTokenAuth
-            and move the clients'
+          message: 'spec.jetstream.fileStore cannot be added or removed after creation:
+            the volume claim templates of a StatefulSet are immutable. Create a NatsTokenAuth
+            with a different name, so that no PVC is reused, and migrate the streams
+            and clients'
           rule: '!has(self.spec) || !has(self.spec.jetstream) || !has(oldSelf.spec)
             || !has(oldSelf.spec.jetstream) || has(self.spec.jetstream.fileStore)
             == has(oldSelf.spec.jetstream.fileStore)'
         - fieldPath: .spec.replicas
-          message: 'spec.replicas cannot be lowered with spec.jetstream: streams would
-            lose the replicas on the servers that go'
+          message: 'spec.replicas cannot be decreased with spec.jetstream: streams
+            would lose their replicas on the removed servers. Create a NatsTokenAuth
+            with a different name, so that no PVC is reused, and migrate the streams
+            and clients'
           rule: '!has(self.spec) || !has(self.spec.jetstream) || !has(oldSelf.spec)
             || !has(oldSelf.spec.jetstream) || (has(self.spec.replicas) ? self.spec.replicas
             : 1) >= (has(oldSelf.spec.replicas) ? oldSelf.spec.replicas : 1)'
         - fieldPath: .spec.replicas
-          message: 'spec.replicas cannot go from 1 to more with spec.jetstream: nats-server
-            deletes the streams of a single server that joins others. Create another
-            NatsTokenAuth, with 3 replicas, and copy the streams'
+          message: 'spec.replicas cannot be increased from 1 with spec.jetstream:
+            nats-server deletes the streams of a standalone server that joins a cluster.
+            Create a NatsTokenAuth with a different name, so that no PVC is reused,
+            and migrate the streams and clients'
           rule: '!has(self.spec) || !has(self.spec.jetstream) || !has(oldSelf.spec)
             || !has(oldSelf.spec.jetstream) || (has(oldSelf.spec.replicas) && oldSelf.spec.replicas
             > 1) || !has(self.spec.replicas) || self.spec.replicas == 1'
         - fieldPath: .spec.jetstream.fileStore.pvc.size
-          message: 'spec.jetstream.fileStore.pvc.size cannot be less than the claims
-            have by now, see status.claimSize: a claim cannot shrink'
+          message: 'spec.jetstream.fileStore.pvc.size cannot be less than status.claimSize:
+            a PVC cannot shrink. Set at least that size'
           rule: '!has(self.spec) || !has(self.spec.jetstream) || !has(self.spec.jetstream.fileStore)
             || !has(oldSelf.spec) || !has(oldSelf.spec.jetstream) || !has(oldSelf.spec.jetstream.fileStore)
             || !has(oldSelf.status) || !has(oldSelf.status.claimSize) || [self.spec.jetstream.fileStore.pvc.size,
@@ -2832,9 +2914,9 @@ spec:
             == oldSelf.spec.jetstream.fileStore.pvc.size || quantity(self.spec.jetstream.fileStore.pvc.size).compareTo(quantity(oldSelf.status.claimSize))
             >= 0'
         - fieldPath: .spec.jetstream.memoryStore.maxSize
-          message: 'spec.jetstream.memoryStore.maxSize must be less than the memory
-            limit in spec.pod.resources: the kernel would kill a server before its
-            streams are full'
+          message: spec.jetstream.memoryStore.maxSize must be less than the memory
+            limit in spec.pod.resources, or the server could be OOM-killed. Decrease
+            maxSize or increase the limit
           rule: '!has(self.spec) || !has(self.spec.jetstream) || !has(self.spec.jetstream.memoryStore)
             || !has(self.spec.pod) || !has(self.spec.pod.resources) || !has(self.spec.pod.resources.limits)
             || !(''memory'' in self.spec.pod.resources.limits) || [string(self.spec.jetstream.memoryStore.maxSize),
@@ -2842,27 +2924,29 @@ spec:
             || quantity(self.spec.jetstream.memoryStore.maxSize).compareTo(quantity(string(self.spec.pod.resources.limits[''memory''])))
             < 0'
         - fieldPath: .spec.mqtt
-          message: 'spec.mqtt needs spec.jetstream.fileStore: sessions, retained messages
-            and those of QoS 1 and 2 are kept in streams on disk. A resource that
-            exists cannot get it: create another NatsTokenAuth with both'
+          message: spec.mqtt requires spec.jetstream.fileStore to store sessions and
+            messages. Set both. If this resource already exists without fileStore,
+            create a NatsTokenAuth with a different name
           rule: '!has(self.spec) || !has(self.spec.mqtt) || !self.spec.mqtt.enabled
             || (has(self.spec.jetstream) && has(self.spec.jetstream.fileStore))'
         - fieldPath: .spec.mqtt.streamReplicas
-          message: 'spec.mqtt.streamReplicas must not be more than spec.replicas:
-            no client of MQTT could connect'
+          message: 'spec.mqtt.streamReplicas must not exceed spec.replicas: MQTT clients
+            would be unable to connect. Decrease or remove streamReplicas'
           rule: '!has(self.spec) || !has(self.spec.mqtt) || !self.spec.mqtt.enabled
             || !has(self.spec.mqtt.streamReplicas) || self.spec.mqtt.streamReplicas
             <= (has(self.spec.replicas) ? self.spec.replicas : 1)'
         - fieldPath: .spec.service.websocketNodePort
-          message: 'spec.service.websocketNodePort needs spec.websocket.enabled: true'
+          message: 'spec.service.websocketNodePort requires spec.websocket.enabled:
+            true'
           rule: '!has(self.spec) || !has(self.spec.service) || !has(self.spec.service.websocketNodePort)
             || (has(self.spec.websocket) && has(self.spec.websocket.enabled) && self.spec.websocket.enabled)'
         - fieldPath: .spec.service.mqttNodePort
-          message: 'spec.service.mqttNodePort needs spec.mqtt.enabled: true'
+          message: 'spec.service.mqttNodePort requires spec.mqtt.enabled: true'
           rule: '!has(self.spec) || !has(self.spec.service) || !has(self.spec.service.mqttNodePort)
             || (has(self.spec.mqtt) && self.spec.mqtt.enabled)'
         - fieldPath: .spec.service.leafNodesNodePort
-          message: 'spec.service.leafNodesNodePort needs spec.leafNodes.enabled: true'
+          message: 'spec.service.leafNodesNodePort requires spec.leafNodes.enabled:
+            true'
           rule: '!has(self.spec) || !has(self.spec.service) || !has(self.spec.service.leafNodesNodePort)
             || (has(self.spec.leafNodes) && has(self.spec.leafNodes.enabled) && self.spec.leafNodes.enabled)'
     served: true

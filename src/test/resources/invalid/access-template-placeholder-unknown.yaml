@@ -1,4 +1,4 @@
-# expect: and no other pair of opening braces
+# expect: unknown or unclosed placeholder
 apiVersion: natstoken.dev/v1alpha1
 kind: NatsTokenAccess
 metadata:

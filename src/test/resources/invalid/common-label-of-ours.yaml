@@ -1,4 +1,4 @@
-# expect: none of the operator's own
+# expect: must not be reserved
 apiVersion: natstoken.dev/v1alpha1
 kind: NatsTokenAuth
 metadata:

@@ -1,4 +1,4 @@
-# expect: exporter.repository takes no tag
+# expect: exporter.repository must not include a tag
 apiVersion: natstoken.dev/v1alpha1
 kind: NatsTokenAuth
 metadata:

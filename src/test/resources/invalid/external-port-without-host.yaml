@@ -1,4 +1,4 @@
-# expect: service.externalPort needs service.externalHost
+# expect: service.externalPort requires service.externalHost
 apiVersion: natstoken.dev/v1alpha1
 kind: NatsTokenAuth
 metadata:

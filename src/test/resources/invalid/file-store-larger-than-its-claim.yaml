@@ -1,4 +1,4 @@
-# expect: jetstream.fileStore.maxSize must not be more than pvc.size
+# expect: jetstream.fileStore.maxSize must not exceed pvc.size
 apiVersion: natstoken.dev/v1alpha1
 kind: NatsTokenAuth
 metadata:

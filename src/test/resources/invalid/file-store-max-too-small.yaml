@@ -1,4 +1,4 @@
-# expect: jetstream.fileStore.maxSize must be 1Mi or more
+# expect: jetstream.fileStore.maxSize must be at least 1Mi
 apiVersion: natstoken.dev/v1alpha1
 kind: NatsTokenAuth
 metadata:

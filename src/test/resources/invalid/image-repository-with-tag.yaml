@@ -1,4 +1,4 @@
-# expect: image.repository takes no tag
+# expect: image.repository must not include a tag
 apiVersion: natstoken.dev/v1alpha1
 kind: NatsTokenAuth
 metadata:

@@ -1,4 +1,4 @@
-# expect: jetstream needs a memoryStore, a fileStore, or both
+# expect: jetstream requires storage
 apiVersion: natstoken.dev/v1alpha1
 kind: NatsTokenAuth
 metadata:

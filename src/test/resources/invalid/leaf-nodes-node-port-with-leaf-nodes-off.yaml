@@ -1,4 +1,4 @@
-# expect: spec.service.leafNodesNodePort needs spec.leafNodes.enabled: true
+# expect: spec.service.leafNodesNodePort requires spec.leafNodes.enabled: true
 apiVersion: natstoken.dev/v1alpha1
 kind: NatsTokenAuth
 metadata:

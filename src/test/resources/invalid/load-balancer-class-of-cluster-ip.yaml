@@ -1,4 +1,4 @@
-# expect: need service.type LoadBalancer
+# expect: require service.type LoadBalancer
 apiVersion: natstoken.dev/v1alpha1
 kind: NatsTokenAuth
 metadata:

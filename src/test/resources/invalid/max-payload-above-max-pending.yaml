@@ -1,4 +1,4 @@
-# expect: limits.maxPayload must not be higher than limits.maxPending
+# expect: limits.maxPayload must not exceed limits.maxPending
 apiVersion: natstoken.dev/v1alpha1
 kind: NatsTokenAuth
 metadata:

@@ -1,4 +1,4 @@
-# expect: spec.service.mqttNodePort needs spec.mqtt.enabled: true
+# expect: spec.service.mqttNodePort requires spec.mqtt.enabled: true
 apiVersion: natstoken.dev/v1alpha1
 kind: NatsTokenAuth
 metadata:

@@ -1,4 +1,4 @@
-# expect: spec.mqtt.streamReplicas must not be more than spec.replicas
+# expect: spec.mqtt.streamReplicas must not exceed spec.replicas
 apiVersion: natstoken.dev/v1alpha1
 kind: NatsTokenAuth
 metadata:

@@ -1,4 +1,4 @@
-# expect: spec.mqtt needs spec.jetstream.fileStore
+# expect: spec.mqtt requires spec.jetstream.fileStore
 apiVersion: natstoken.dev/v1alpha1
 kind: NatsTokenAuth
 metadata:

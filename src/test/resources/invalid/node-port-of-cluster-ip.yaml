@@ -1,4 +1,4 @@
-# expect: need service.type NodePort or LoadBalancer
+# expect: require service.type NodePort or LoadBalancer
 apiVersion: natstoken.dev/v1alpha1
 kind: NatsTokenAuth
 metadata:

@@ -1,4 +1,4 @@
-# expect: a peer needs podSelector, namespaceSelector or both
+# expect: each peer must set podSelector, namespaceSelector or both
 apiVersion: natstoken.dev/v1alpha1
 kind: NatsTokenAuth
 metadata:

@@ -1,4 +1,4 @@
-# expect: or else ipBlock alone
+# expect: or only ipBlock
 apiVersion: natstoken.dev/v1alpha1
 kind: NatsTokenAuth
 metadata:

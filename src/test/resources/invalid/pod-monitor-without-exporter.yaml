@@ -1,4 +1,4 @@
-# expect: monitoring.podMonitor needs monitoring.exporter
+# expect: monitoring.podMonitor requires monitoring.exporter
 apiVersion: natstoken.dev/v1alpha1
 kind: NatsTokenAuth
 metadata:

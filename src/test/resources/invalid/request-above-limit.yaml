@@ -1,4 +1,4 @@
-# expect: a request must not be higher than the limit of the same name
+# expect: a request must not exceed the limit for the same resource
 apiVersion: natstoken.dev/v1alpha1
 kind: NatsTokenAuth
 metadata:

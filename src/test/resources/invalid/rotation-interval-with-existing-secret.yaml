@@ -1,4 +1,4 @@
-# expect: spec.rotation.interval cannot go with spec.token.existingSecret
+# expect: spec.rotation.interval cannot be combined with spec.token.existingSecret
 apiVersion: natstoken.dev/v1alpha1
 kind: NatsTokenAuth
 metadata:

@@ -1,4 +1,4 @@
-# expect: rotation.window.duration must be 1m to 24h
+# expect: rotation.window.duration must be between 1m and 24h
 apiVersion: natstoken.dev/v1alpha1
 kind: NatsTokenAuth
 metadata:

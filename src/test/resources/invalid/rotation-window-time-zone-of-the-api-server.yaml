@@ -1,4 +1,4 @@
-# expect: rotation.window.timeZone must be a name of the time zone database
+# expect: rotation.window.timeZone must be an IANA time zone name
 apiVersion: natstoken.dev/v1alpha1
 kind: NatsTokenAuth
 metadata:

@@ -1,4 +1,4 @@
-# expect: rotation.window needs rotation.interval
+# expect: rotation.window requires rotation.interval
 apiVersion: natstoken.dev/v1alpha1
 kind: NatsTokenAuth
 metadata:

@@ -1,4 +1,4 @@
-# expect: cannot go with pod.userFromPlatform
+# expect: cannot be combined with pod.userFromPlatform
 apiVersion: natstoken.dev/v1alpha1
 kind: NatsTokenAuth
 metadata:

@@ -1,4 +1,4 @@
-# expect: a key must be one of a Secret
+# expect: each key must be a valid Secret key
 apiVersion: natstoken.dev/v1alpha1
 kind: NatsTokenAuth
 metadata:

@@ -1,4 +1,4 @@
-# expect: none of those that the Secret has anyway
+# expect: are reserved Secret keys
 apiVersion: natstoken.dev/v1alpha1
 kind: NatsTokenAuth
 metadata:

@@ -1,4 +1,4 @@
-# expect: up to 16384 characters
+# expect: must not exceed 16384 characters
 apiVersion: natstoken.dev/v1alpha1
 kind: NatsTokenAuth
 metadata:

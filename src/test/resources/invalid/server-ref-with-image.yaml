@@ -1,4 +1,4 @@
-# expect: spec.serverRef names servers that somebody else runs
+# expect: spec.serverRef cannot be combined with server settings
 apiVersion: natstoken.dev/v1alpha1
 kind: NatsTokenAuth
 metadata:

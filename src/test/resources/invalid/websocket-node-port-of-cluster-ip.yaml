@@ -1,4 +1,4 @@
-# expect: service.leafNodesNodePort need service.type NodePort or LoadBalancer
+# expect: service.leafNodesNodePort require service.type NodePort or LoadBalancer
 apiVersion: natstoken.dev/v1alpha1
 kind: NatsTokenAuth
 metadata:

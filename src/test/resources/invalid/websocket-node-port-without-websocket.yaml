@@ -1,4 +1,4 @@
-# expect: spec.service.websocketNodePort needs spec.websocket.enabled: true
+# expect: spec.service.websocketNodePort requires spec.websocket.enabled: true
 apiVersion: natstoken.dev/v1alpha1
 kind: NatsTokenAuth
 metadata:

@@ -15,15 +15,16 @@ import java.util.Optional;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record AllowedNamespaces(
-    @Size(max = 64) @JsonPropertyDescription("Namespaces by their names, up to 64.")
+    @Size(max = 64) @JsonPropertyDescription("Names of up to 64 allowed namespaces.")
         List<@Size(min = 1, max = 63) @Pattern(NAME) String> names,
     @Nullable
         @ValidationRule(
             value = "has(self.matchLabels) && size(self.matchLabels) > 0",
             message =
-                "allowedNamespaces.selector needs at least one label in matchLabels: all namespaces"
-                    + " cannot be allowed by leaving it empty")
-        @JsonPropertyDescription("Namespaces by their labels.")
+                "allowedNamespaces.selector requires at least one label in matchLabels. Add a"
+                    + " label or remove the selector")
+        @JsonPropertyDescription(
+            "Allows namespaces by label, in addition to those in names. Must not be empty.")
         Selector selector) {
 
   public static final AllowedNamespaces NONE = new AllowedNamespaces(null, null);
@@ -38,8 +39,8 @@ public record AllowedNamespaces(
               value = UserMetadata.WELL_FORMED_RULE,
               message = UserMetadata.WELL_FORMED_MESSAGE)
           @JsonPropertyDescription(
-              "Labels that a namespace must have, all of them. Whoever may label namespaces then"
-                  + " decides.")
+              "Labels that a namespace must all have. Anyone who can set these labels on a"
+                  + " namespace can give it access to the token.")
           Map<String, @Size(max = 63) @Pattern(UserMetadata.LABEL_VALUE) String> matchLabels) {}
 
   public List<String> namesOrEmpty() {

@@ -16,20 +16,20 @@ public record ImageSpec(
         @Pattern(ImageSpec.REPOSITORY)
         @ValidationRule(
             value = ImageSpec.WITHOUT_TAG,
-            message = "image.repository takes no tag: the tag is spec.version")
+            message = "image.repository must not include a tag. Set the tag in spec.version")
         @JsonPropertyDescription(
-            "Repository of the image without a tag, the operator's own default (nats) if absent.")
+            "Image repository, without a tag. Default: the repository configured in the"
+                + " operator, normally nats.")
         String repository,
     @Pattern("^sha256:[a-f0-9]{64}$")
         @JsonPropertyDescription(
-            "Digest that pins the image, such as sha256:…; the tag then is only"
-                + " a hint for people.")
+            "Digest that pins the image: sha256: followed by 64 hexadecimal digits. Takes"
+                + " precedence over the tag.")
         String digest,
-    @JsonPropertyDescription("When the kubelet pulls the image, IfNotPresent by default.")
-        PullPolicy pullPolicy,
+    @JsonPropertyDescription("Image pull policy. Default: IfNotPresent.") PullPolicy pullPolicy,
     @Size(max = 8)
         @JsonPropertyDescription(
-            "Names of up to 8 Secrets of this namespace with which the image is pulled.")
+            "Up to 8 Secrets in this namespace that contain registry credentials.")
         List<SecretName> pullSecrets) {
 
   static final String REPOSITORY = "^[a-z0-9]+([._:/-][a-z0-9]+|__[a-z0-9]+)*$";

@@ -14,23 +14,25 @@ import java.util.Optional;
 @JsonIgnoreProperties(ignoreUnknown = true)
 @ValidationRule(
     value = "has(self.memoryStore) || has(self.fileStore)",
-    message = "jetstream needs a memoryStore, a fileStore, or both: it would have nowhere to store")
+    message = "jetstream requires storage. Set memoryStore, fileStore or both")
 @ValidationRule(
     value = "(has(self.domain) ? self.domain : '') == (has(oldSelf.domain) ? oldSelf.domain : '')",
     message =
-        "jetstream.domain cannot change: it is part of the subjects that clients and other servers"
-            + " use")
+        "jetstream.domain cannot change: it is part of the subjects that clients and"
+            + " other servers use. Create a NatsTokenAuth with a different name, so that no"
+            + " PVC is reused, and migrate the streams and clients")
 public record JetStreamSpec(
-    @JsonPropertyDescription("Streams in memory; none if absent.") MemoryStore memoryStore,
+    @JsonPropertyDescription("Storage for in-memory streams. Default: disabled.")
+        MemoryStore memoryStore,
     @JsonPropertyDescription(
-            "Streams on disk, on one PersistentVolumeClaim per server; none if absent. Cannot be"
-                + " added or taken away later.")
+            "Storage for file-based streams, on one PersistentVolumeClaim (PVC) per server."
+                + " Cannot be added or removed after creation. Default: disabled.")
         FileStore fileStore,
     @Size(max = 32)
         @Pattern("^[A-Za-z0-9][-_A-Za-z0-9]*$")
         @JsonPropertyDescription(
-            "JetStream domain (domain), which tells these servers from those of leaf nodes. Cannot"
-                + " change.")
+            "JetStream domain (domain), which distinguishes these servers from leaf nodes"
+                + " that also run JetStream. Immutable. Default: none.")
         String domain,
     @Size(max = 7)
         @Pattern("^(always|[1-9][0-9]{0,5}[smh])$")
@@ -42,10 +44,10 @@ public record JetStreamSpec(
                     + " duration('1h'))",
             message = "jetstream.syncInterval must be always, or between 1s and 1h")
         @JsonPropertyDescription(
-            "How often streams on disk are forced to it (sync_interval): 1s to 1h, nats-server's 2m if"
-                + " absent, or always, before each message is acknowledged. What is younger is lost"
-                + " when the machines of most servers stop without warning at once; a server that is"
-                + " killed loses nothing. always costs much of the throughput.")
+            "How often file-based streams are flushed to disk (sync_interval): 1s to 1h, or"
+                + " always. Unflushed messages survive a server crash, but can be lost if the"
+                + " nodes of most replicas fail at once. The value always flushes each message"
+                + " before acknowledging it, which greatly reduces throughput. Default: 2m.")
         String syncInterval) {
 
   /** Streams in memory. */
@@ -63,8 +65,8 @@ public record JetStreamSpec(
                       + " quantity(self).compareTo(quantity('1Ti')) <= 0)",
               message = "jetstream.memoryStore.maxSize must be between 1Mi and 1Ti")
           @JsonPropertyDescription(
-              "Most memory that the streams of one server may take (max_memory_store), such as 256Mi:"
-                  + " 1Mi to 1Ti. Less than the memory limit in pod.resources, if there is one.")
+              "Maximum memory for streams on each server (max_memory_store), from 1Mi to 1Ti."
+                  + " Must be less than the memory limit in pod.resources, if set.")
           String maxSize) {}
 
   /** Streams on disk. */
@@ -77,7 +79,9 @@ public record JetStreamSpec(
               + "') || !self.pvc.size.matches('"
               + StorageSize.PATTERN
               + "') || quantity(self.maxSize).compareTo(quantity(self.pvc.size)) <= 0",
-      message = "jetstream.fileStore.maxSize must not be more than pvc.size")
+      message =
+          "jetstream.fileStore.maxSize must not exceed pvc.size. Decrease maxSize or"
+              + " increase pvc.size")
   public record FileStore(
       @Size(max = 8)
           @Pattern(StorageSize.PATTERN)
@@ -86,13 +90,14 @@ public record JetStreamSpec(
                   "!self.matches('"
                       + StorageSize.PATTERN
                       + "') || quantity(self).compareTo(quantity('1Mi')) >= 0",
-              message = "jetstream.fileStore.maxSize must be 1Mi or more")
+              message = "jetstream.fileStore.maxSize must be at least 1Mi")
           @JsonPropertyDescription(
-              "Most disk that the streams of one server may take (max_file_store), such as 8Gi. Nine"
-                  + " tenths of the claim by default: file system and JetStream's own records need"
-                  + " the rest.")
+              "Maximum disk space for streams on each server (max_file_store), from 1Mi to"
+                  + " pvc.size. Default: 90% of the PVC size, which leaves space for file system and"
+                  + " JetStream metadata.")
           String maxSize,
-      @Required @JsonPropertyDescription("The PersistentVolumeClaim of each server.") Claim pvc) {}
+      @Required @JsonPropertyDescription("Settings for each server's PersistentVolumeClaim (PVC).")
+          Claim pvc) {}
 
   /** The PersistentVolumeClaim of each server. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -101,7 +106,10 @@ public record JetStreamSpec(
       value =
           "(has(self.storageClassName) ? self.storageClassName : '') =="
               + " (has(oldSelf.storageClassName) ? oldSelf.storageClassName : '')",
-      message = "jetstream.fileStore.pvc.storageClassName cannot change: the claims exist")
+      message =
+          "jetstream.fileStore.pvc.storageClassName cannot change: the storage class of a"
+              + " PVC is immutable. Create a NatsTokenAuth with a different name, so that no PVC"
+              + " is reused, and migrate the streams and clients")
   public record Claim(
       @Required
           @Size(max = 8)
@@ -114,17 +122,18 @@ public record JetStreamSpec(
                       + " quantity(self).compareTo(quantity('64Ti')) <= 0)",
               message = "jetstream.fileStore.pvc.size must be between 16Mi and 64Ti")
           @JsonPropertyDescription(
-              "Size of each claim, such as 10Gi: 16Mi to 64Ti. It can grow where the storage class"
-                  + " allows that, and never shrinks.")
+              "Size of each PVC, from 16Mi to 64Ti. Can be increased if the storage class"
+                  + " supports volume expansion. Cannot be decreased below status.claimSize.")
           String size,
       @Size(min = 1, max = 253)
           @Pattern("^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$")
           @JsonPropertyDescription(
-              "Storage class of the claims, the default one if absent. Cannot change.")
+              "StorageClass of the PVCs. Immutable. Default: the cluster's default"
+                  + " StorageClass.")
           String storageClassName,
       @JsonPropertyDescription(
-              "Whether the claims, and with them the data, stay when this resource is deleted"
-                  + " (Retain, the default) or go with it (Delete).")
+              "Whether the PVCs and their data are kept (Retain) or deleted (Delete) when"
+                  + " this resource is deleted. Default: Retain.")
           TokenSpec.DeletionPolicy deletionPolicy) {
 
     public boolean goesWithTheResource() {

@@ -11,7 +11,7 @@ import io.fabric8.generator.annotation.Required;
 public record LeafNodesSpec(
     @Required
         @JsonPropertyDescription(
-            "Whether other NATS servers may join as leaf nodes, on port 7422. They need the same"
-                + " token as clients, in the URL of their remote: nats-leaf://TOKEN@HOST:7422, and TLS"
-                + " if tls is set.")
+            "Accepts leaf node connections on port 7422. A leaf node passes the client"
+                + " token in its remote URL, nats-leaf://TOKEN@HOST:7422, and must use TLS if"
+                + " spec.tls is set.")
         Boolean enabled) {}

@@ -21,7 +21,8 @@ import java.time.Duration;
         "(has(self.maxPayload) ? self.maxPayload : 1048576)"
             + " <= (has(self.maxPending) ? self.maxPending : 67108864)",
     message =
-        "limits.maxPayload must not be higher than limits.maxPending (1 MiB and 64 MiB if absent)")
+        "limits.maxPayload must not exceed limits.maxPending (defaults: 1 MiB and 64"
+            + " MiB). Decrease maxPayload or increase maxPending")
 @ValidationRule(
     value =
         "!(has(self.lameDuckDuration) && !self.lameDuckDuration.matches('"
@@ -31,37 +32,40 @@ import java.time.Duration;
             + "')) ? duration(has(self.lameDuckGracePeriod) ? self.lameDuckGracePeriod : '5s')"
             + " < duration(has(self.lameDuckDuration) ? self.lameDuckDuration : '30s') : true",
     message =
-        "limits.lameDuckGracePeriod must be shorter than limits.lameDuckDuration (5s and 30s if"
-            + " absent)")
+        "limits.lameDuckGracePeriod must be shorter than limits.lameDuckDuration"
+            + " (defaults: 5s and 30s)")
 public record LimitsSpec(
     @Min(1024)
         @Max(67108864)
         @JsonPropertyDescription(
-            "Largest message payload in bytes (max_payload): 1 KiB to 64 MiB, nats-server's 1 MiB if"
-                + " absent.")
+            "Maximum message payload in bytes (max_payload), from 1 KiB to 64 MiB. Must not"
+                + " exceed maxPending. Default: 1 MiB.")
         Integer maxPayload,
     @Min(1)
         @Max(1000000)
         @JsonPropertyDescription(
-            "Most client connections of one server (max_connections), nats-server's 65,536 if absent."
-                + " The operator's proof needs one of them.")
+            "Maximum number of client connections per server (max_connections), from 1 to"
+                + " 1000000. The operator needs a free connection to verify the token. Default:"
+                + " 65536.")
         Integer maxConnections,
     @Min(1)
         @Max(10000000)
         @JsonPropertyDescription(
-            "Most subscriptions of one connection (max_subscriptions), without limit if absent.")
+            "Maximum number of subscriptions per connection (max_subscriptions), from 1 to"
+                + " 10000000. Default: unlimited.")
         Integer maxSubscriptions,
     @Min(65536)
         @Max(1073741824)
         @JsonPropertyDescription(
-            "Bytes that may wait for one slow client before it is cut off (max_pending): 64 KiB to 1"
-                + " GiB, nats-server's 64 MiB if absent. Not less than maxPayload.")
+            "Maximum number of bytes buffered for a slow client before it is disconnected"
+                + " (max_pending), from 64 KiB to 1 GiB. Must be at least maxPayload. Default: 64"
+                + " MiB.")
         Integer maxPending,
     @Min(4096)
         @Max(1048576)
         @JsonPropertyDescription(
-            "Longest protocol line in bytes, which bounds subject and queue names together"
-                + " (max_control_line): 4 KiB, nats-server's own if absent, to 1 MiB.")
+            "Maximum length of a protocol line in bytes (max_control_line), from 4 KiB to 1"
+                + " MiB. Limits the combined length of subject and queue names. Default: 4 KiB.")
         Integer maxControlLine,
     @Size(max = 7)
         @Pattern(DurationText.PATTERN)
@@ -73,13 +77,14 @@ public record LimitsSpec(
                     + " duration('1h'))",
             message = "limits.pingInterval must be between 1s and 1h")
         @JsonPropertyDescription(
-            "How often a server asks an idle client whether it is there (ping_interval), such as 30s"
-                + " or 2m, nats-server's 2m if absent. Between 1s and 1h.")
+            "Interval between pings to an idle client (ping_interval), from 1s to 1h."
+                + " Default: 2m.")
         String pingInterval,
     @Min(1)
         @Max(100)
         @JsonPropertyDescription(
-            "Unanswered pings after which a client is cut off (ping_max), nats-server's 2 if absent.")
+            "Number of unanswered pings after which a client is disconnected (ping_max),"
+                + " from 1 to 100. Default: 2.")
         Integer pingMax,
     @Size(max = 7)
         @Pattern(DurationText.PATTERN)
@@ -91,8 +96,8 @@ public record LimitsSpec(
                     + " duration('5m'))",
             message = "limits.writeDeadline must be between 1s and 5m")
         @JsonPropertyDescription(
-            "How long a write to a client may block before the client is cut off (write_deadline),"
-                + " such as 5s, nats-server's 10s if absent. Between 1s and 5m.")
+            "How long a write to a client can block before the client is disconnected"
+                + " (write_deadline), from 1s to 5m. Default: 10s.")
         String writeDeadline,
     @Size(max = 7)
         @Pattern(DurationText.PATTERN)
@@ -104,16 +109,17 @@ public record LimitsSpec(
                     + " duration('1h'))",
             message = "limits.lameDuckDuration must be between 30s and 1h")
         @JsonPropertyDescription(
-            "Over how long a stopping server sends its clients to the others (lame_duck_duration):"
-                + " 30s, the default, to 1h. The pod's termination grace period is 30s longer. A"
-                + " longer one spreads the reconnects of many clients and makes every roll slower.")
+            "Period over which a terminating server closes its client connections"
+                + " (lame_duck_duration), from 30s to 1h. A longer period spreads out"
+                + " reconnections but slows rolling updates. The pod's termination grace period is"
+                + " 30s longer. Default: 30s.")
         String lameDuckDuration,
     @Size(max = 7)
         @Pattern(DurationText.PATTERN)
         @JsonPropertyDescription(
-            "How long the clients of a stopping server may leave by themselves before they are sent"
-                + " away (lame_duck_grace_period), 5s by default. Shorter than lameDuckDuration, of"
-                + " which it is a part.")
+            "How long a terminating server waits before it starts closing client"
+                + " connections (lame_duck_grace_period). Counts toward lameDuckDuration and must"
+                + " be shorter. Default: 5s.")
         String lameDuckGracePeriod) {
 
   static final LimitsSpec EMPTY =

@@ -10,22 +10,23 @@ import io.fabric8.generator.annotation.Min;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record LoggingSpec(
-    @JsonPropertyDescription("Log debug messages, false by default.") Boolean debug,
+    @JsonPropertyDescription("Enables debug logging. Default: false.") Boolean debug,
     @JsonPropertyDescription(
-            "Log every protocol message, false by default. Subjects and payloads then stand in the"
-                + " log; tokens do not.")
+            "Logs every protocol message, including subjects and payloads. The"
+                + " authentication token is redacted. Default: false.")
         Boolean trace,
     @JsonPropertyDescription(
-            "Trace also what the system account exchanges (trace_verbose), false by default. Includes"
-                + " trace.")
+            "Enables trace and extends it to system account traffic (trace_verbose)."
+                + " Default: false.")
         Boolean traceVerbose,
-    @JsonPropertyDescription("Whether log lines begin with the time (logtime), true by default.")
+    @JsonPropertyDescription("Starts each log line with a timestamp (logtime). Default: true.")
         Boolean logtime,
     @Min(1)
         @Max(1048576)
         @JsonPropertyDescription(
-            "Bytes of a payload after which its trace is cut off (max_traced_msg_len): 1 to 1 MiB,"
-                + " all of it if absent. It means something only with trace.")
+            "Maximum number of payload bytes logged per traced message"
+                + " (max_traced_msg_len), from 1 byte to 1 MiB. Applies only when tracing is"
+                + " enabled. Default: unlimited.")
         Integer maxTracedMessageLength) {
 
   static final LoggingSpec EMPTY = new LoggingSpec(null, null, null, null, null);

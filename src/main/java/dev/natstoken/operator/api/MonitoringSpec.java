@@ -17,40 +17,43 @@ import io.fabric8.generator.annotation.ValidationRule;
         "!has(self.podMonitor) || !has(self.podMonitor.enabled) || !self.podMonitor.enabled ||"
             + " (has(self.exporter) && has(self.exporter.enabled) && self.exporter.enabled)",
     message =
-        "monitoring.podMonitor needs monitoring.exporter: nats-server itself has no page that"
-            + " Prometheus could read")
+        "monitoring.podMonitor requires monitoring.exporter: nats-server does not serve"
+            + " Prometheus metrics. Set monitoring.exporter.enabled to true")
 public record MonitoringSpec(
     @Nullable
         @JsonPropertyDescription(
-            "prometheus-nats-exporter beside every server. It reads the server's monitoring port and"
-                + " serves /metrics on port 7777, to which networkPolicy.scrapers are let in.")
+            "The prometheus-nats-exporter sidecar, which reads the server's monitoring port"
+                + " and serves /metrics on port 7777. Allow access to that port with"
+                + " networkPolicy.scrapers. Default: disabled.")
         Exporter exporter,
     @Nullable
         @JsonPropertyDescription(
-            "A PodMonitor of Prometheus Operator, by which Prometheus finds the exporters.")
+            "A Prometheus Operator PodMonitor for the exporters. Requires exporter.enabled."
+                + " Default: disabled.")
         PodMonitorSpec podMonitor) {
 
   /** The sidecar that turns the monitoring pages into metrics. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record Exporter(
-      @Required @JsonPropertyDescription("Whether the exporter runs beside every server.")
-          Boolean enabled,
+      @Required @JsonPropertyDescription("Runs the exporter in every server pod.") Boolean enabled,
       @Size(min = 1, max = 255)
           @Pattern(ImageSpec.REPOSITORY)
           @ValidationRule(
               value = ImageSpec.WITHOUT_TAG,
-              message = "exporter.repository takes no tag: the tag is exporter.version")
+              message =
+                  "exporter.repository must not include a tag. Set the tag in exporter.version")
           @JsonPropertyDescription(
-              "Repository of its image without a tag, the operator's own default"
-                  + " (natsio/prometheus-nats-exporter) if absent.")
+              "Exporter image repository, without a tag. Default: the repository configured"
+                  + " in the operator, normally natsio/prometheus-nats-exporter.")
           String repository,
       @Size(max = 24)
           @Pattern("^[0-9]{1,3}\\.[0-9]{1,3}\\.[0-9]{1,3}$")
-          @JsonPropertyDescription(
-              "Version of the exporter and tag of its image, 0.20.1 by default.")
+          @JsonPropertyDescription("Exporter version, used as the image tag. Default: 0.20.1.")
           String version,
-      @Nullable @JsonPropertyDescription("What its container asks for and may use.")
+      @Nullable
+          @JsonPropertyDescription(
+              "Resource requests and limits of the exporter container. Default: none.")
           ResourcesSpec resources) {
 
     public static final String DEFAULT_REPOSITORY = "natsio/prometheus-nats-exporter";

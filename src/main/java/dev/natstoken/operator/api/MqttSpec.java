@@ -16,9 +16,9 @@ import io.fabric8.generator.annotation.ValidationRule;
 public record MqttSpec(
     @Required
         @JsonPropertyDescription(
-            "Whether the servers also listen for clients of MQTT 3.1.1, on port 1883: with TLS if"
-                + " tls is set; with websocket also there, under the path /mqtt. They need the same"
-                + " token, as their password, with any user name. Needs jetstream.fileStore.")
+            "Accepts MQTT 3.1.1 clients on port 1883, with TLS if spec.tls is set. If"
+                + " WebSocket is enabled, MQTT is also served there at /mqtt. Clients send the"
+                + " token as the password, with any user name. Requires jetstream.fileStore.")
         Boolean enabled,
     @Size(max = 7)
         @Pattern(DurationText.PATTERN)
@@ -30,28 +30,30 @@ public record MqttSpec(
                     + " duration('1h'))",
             message = "mqtt.ackWait must be between 1s and 1h")
         @JsonPropertyDescription(
-            "How long a client may take to acknowledge a message of QoS 1 or 2 before it is sent"
-                + " again (ack_wait), such as 1m, 30s if absent. Between 1s and 1h. For new"
-                + " subscriptions.")
+            "How long the server waits for the acknowledgment of a QoS 1 or 2 message"
+                + " before redelivering it (ack_wait), from 1s to 1h. Applies to new"
+                + " subscriptions. Default: 30s.")
         String ackWait,
     @Min(1)
         @Max(65535)
         @JsonPropertyDescription(
-            "Most messages of QoS 1 and 2 that one subscription may leave unacknowledged"
-                + " (max_ack_pending), 1024 if absent. Those of a session together may have 65535, a"
-                + " subscription to # counts twice. For new subscriptions.")
+            "Maximum number of unacknowledged QoS 1 and 2 messages per subscription"
+                + " (max_ack_pending), from 1 to 65535. The total per session is limited to 65535,"
+                + " and a subscription that ends in # counts twice. Applies to new subscriptions."
+                + " Default: 1024.")
         Integer maxAckPending,
     @Min(1)
         @Max(5)
         @JsonPropertyDescription(
-            "On how many servers sessions and messages of MQTT are kept (stream_replicas): 1 to 5, not"
-                + " more than replicas. As many as there are, but not more than 3, if absent. Counts"
-                + " when the first client of MQTT ever connects; later `nats stream edit` changes it.")
+            "Number of replicas of the streams that store MQTT sessions and messages"
+                + " (stream_replicas), from 1 to 5 and at most spec.replicas. Applies when the"
+                + " first MQTT client connects; use `nats stream edit` to change it later."
+                + " Default: spec.replicas, up to 3.")
         Integer streamReplicas,
     @JsonPropertyDescription(
-            "Keep in memory and not on disk how far each subscription has got"
-                + " (consumer_memory_storage), false by default. A single server forgets it when it"
-                + " restarts. For new subscriptions.")
+            "Stores each subscription's delivery state in memory instead of on disk"
+                + " (consumer_memory_storage). A single server loses this state when it restarts."
+                + " Applies to new subscriptions. Default: false.")
         Boolean consumerMemoryStorage,
     @Size(max = 7)
         @Pattern(DurationText.PATTERN)
@@ -63,16 +65,17 @@ public record MqttSpec(
                     + " duration('8760h'))",
             message = "mqtt.consumerInactiveThreshold must be between 1s and 8760h")
         @JsonPropertyDescription(
-            "After how long without its client a subscription of QoS 1 or 2 is forgotten, with the"
-                + " messages that wait for it (consumer_inactive_threshold), such as 72h, never if"
-                + " absent. Between 1s and 8760h. For new subscriptions.")
+            "How long a client can be disconnected before its QoS 1 and 2 subscriptions and"
+                + " their pending messages are deleted (consumer_inactive_threshold), from 1s to"
+                + " 8760h. Applies to new subscriptions. Default: unlimited.")
         String consumerInactiveThreshold,
     @JsonPropertyDescription(
-            "Cut off a client that publishes with QoS 2 (reject_qos2_publish), false by default.")
+            "Disconnects clients that publish with QoS 2 (reject_qos2_publish). Default:"
+                + " false.")
         Boolean rejectQos2Publish,
     @JsonPropertyDescription(
-            "Give a client QoS 1 where it subscribes with QoS 2 (downgrade_qos2_subscribe), false by"
-                + " default.")
+            "Downgrades QoS 2 subscriptions to QoS 1 (downgrade_qos2_subscribe). Default:"
+                + " false.")
         Boolean downgradeQos2Subscribe) {
 
   private static final int MOST_BY_DEFAULT = 3;

@@ -27,41 +27,41 @@ import io.fabric8.kubernetes.model.annotation.Version;
     value = "self.metadata.name.matches('^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$')",
     fieldPath = ".metadata.name",
     message =
-        "metadata.name must contain only lower-case letters, digits and '-', and have at most 63"
-            + " characters: it becomes a label of the Secret")
+        "metadata.name must contain only lowercase letters, digits and '-', and have at"
+            + " most 63 characters: it is used as a label value on the Secret")
 @AdditionalPrinterColumn(
     name = "Auth",
-    getDescription = "The NatsTokenAuth whose token is asked for.",
+    getDescription = "Name of the referenced NatsTokenAuth.",
     jsonPath = ".spec.authRef.name",
     type = AdditionalPrinterColumn.Type.STRING)
 @AdditionalPrinterColumn(
     name = "Auth-Namespace",
-    getDescription = "Its namespace.",
+    getDescription = "Namespace of the referenced NatsTokenAuth.",
     jsonPath = ".spec.authRef.namespace",
     type = AdditionalPrinterColumn.Type.STRING)
 @AdditionalPrinterColumn(
     name = "Secret",
-    getDescription = "The Secret of this namespace that has the token.",
+    getDescription = "Secret in this namespace that contains the token.",
     jsonPath = ".status.binding.name",
     type = AdditionalPrinterColumn.Type.STRING)
 @AdditionalPrinterColumn(
     name = "Token",
-    getDescription = "Number of the token in that Secret.",
+    getDescription = "Generation of the token in the Secret.",
     jsonPath = ".status.tokenGeneration",
     type = AdditionalPrinterColumn.Type.INTEGER)
 @AdditionalPrinterColumn(
     name = "Ready",
-    getDescription = "Whether that Secret has the published token.",
+    getDescription = "Whether the Secret contains the published token.",
     jsonPath = ".status.conditions[?(@.type==\"Ready\")].status",
     type = AdditionalPrinterColumn.Type.STRING)
 @AdditionalPrinterColumn(
     name = "Reason",
-    getDescription = "Why Ready is as it is.",
+    getDescription = "Reason of the Ready condition.",
     jsonPath = ".status.conditions[?(@.type==\"Ready\")].reason",
     type = AdditionalPrinterColumn.Type.STRING)
 @AdditionalPrinterColumn(
     name = "Age",
-    getDescription = "Since when the resource has existed.",
+    getDescription = "Time since the resource was created.",
     jsonPath = ".metadata.creationTimestamp",
     type = AdditionalPrinterColumn.Type.DATE)
 public class NatsTokenAccess extends CustomResource<NatsTokenAccessSpec, NatsTokenAccessStatus>

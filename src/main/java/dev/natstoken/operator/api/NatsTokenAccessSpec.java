@@ -15,23 +15,25 @@ import java.util.Map;
 public record NatsTokenAccessSpec(
     @Required
         @JsonPropertyDescription(
-            "The NatsTokenAuth whose token is wanted. Its owner must name this namespace in"
-                + " spec.allowedNamespaces there.")
+            "The NatsTokenAuth whose token is copied. Its spec.allowedNamespaces must allow this"
+                + " namespace, even if both resources are in the same namespace.")
         AuthRef authRef,
     @Size(min = 1, max = 245)
         @Pattern("^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$")
         @JsonPropertyDescription(
-            "Name of the Secret that is made in the namespace of this resource; the name of this"
-                + " resource if absent. A Secret of that name that exists already is left alone.")
+            "Name of the Secret to create in this namespace. An unrelated Secret with the"
+                + " same name is not overwritten. Default: the name of this resource.")
         String secretName,
     @ValidationRule(value = UserMetadata.KEYS_RULE, message = UserMetadata.KEYS_MESSAGE)
         @JsonPropertyDescription(
-            "Further labels of the Secret, up to 32. The operator's own cannot be changed.")
+            "Up to 32 additional labels for the Secret. The operator's labels cannot be"
+                + " overridden.")
         Map<String, @Size(max = 63) @Pattern(UserMetadata.LABEL_VALUE) String> labels,
     @ValidationRule(value = UserMetadata.KEYS_RULE, message = UserMetadata.KEYS_MESSAGE)
         @ValidationRule(value = UserMetadata.TEXT_RULE, message = UserMetadata.TEXT_MESSAGE)
         @JsonPropertyDescription(
-            "Further annotations of the Secret, up to 32, with up to 16384 characters together.")
+            "Up to 32 additional annotations for the Secret, with at most 16384 characters"
+                + " in total.")
         Map<String, @Size(max = 4096) String> annotations,
     @ValidationRule(value = TemplateRules.TEXT_RULE, message = TemplateRules.TEXT_MESSAGE)
         @ValidationRule(value = TemplateRules.KEYS_RULE, message = TemplateRules.KEYS_MESSAGE)
@@ -42,14 +44,15 @@ public record NatsTokenAccessSpec(
             value = TemplateRules.PLACEHOLDERS_RULE,
             message = TemplateRules.PLACEHOLDERS_MESSAGE)
         @JsonPropertyDescription(
-            "Further keys of the Secret, up to 32, each with its text, in which {{token}},"
-                + " {{servers}}, {{url}}, {{host}}, {{port}} and {{ca}} stand for what the Secret has"
-                + " under token, servers, url, host, port and ca.crt. Up to 16384 characters"
-                + " together, and 256 KiB when filled in.")
+            "Up to 32 additional Secret keys, each with a template for its value. The"
+                + " placeholders {{token}}, {{servers}}, {{url}}, {{host}} and {{port}} expand to"
+                + " the Secret keys of the same name, and {{ca}} to ca.crt. Limited to 16384"
+                + " characters in total, and to 256 KiB after expansion.")
         Map<String, @Size(max = 8192) String> template,
     @JsonPropertyDescription(
-            "While true the Secret is not made, changed or repaired; false by default. It still goes"
-                + " when its owner no longer allows it.")
+            "Stops the operator from creating, updating or repairing the Secret. The Secret"
+                + " is still deleted if the NatsTokenAuth no longer allows this namespace."
+                + " Default: false.")
         Boolean paused) {
 
   static final NatsTokenAccessSpec EMPTY =

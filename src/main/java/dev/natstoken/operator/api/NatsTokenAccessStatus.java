@@ -10,16 +10,19 @@ import java.util.List;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record NatsTokenAccessStatus(
-    @JsonPropertyDescription("The metadata.generation that this status speaks of.")
+    @JsonPropertyDescription("The metadata.generation that this status describes.")
         Long observedGeneration,
-    @JsonPropertyDescription("Ready, Reconciling and Stalled, after kstatus, and Paused.")
+    @JsonPropertyDescription(
+            "The Ready, Reconciling, Stalled and Paused conditions, which follow kstatus"
+                + " conventions.")
         List<Condition> conditions,
     @JsonPropertyDescription(
-            "Number of the token in the Secret, as in status.token.generation of the NatsTokenAuth;"
-                + " absent without the Secret.")
+            "Generation of the token in the Secret; compare with status.token.generation of"
+                + " the NatsTokenAuth. Unset if there is no Secret.")
         Long tokenGeneration,
     @JsonPropertyDescription(
-            "Service Binding: the Secret that clients bind to; absent while there is none.")
+            "The Secret that workloads bind to through Service Binding. Unset if there is"
+                + " no Secret.")
         NatsTokenAuthStatus.Binding binding) {
 
   static final NatsTokenAccessStatus NONE = new NatsTokenAccessStatus(null, null, null, null);

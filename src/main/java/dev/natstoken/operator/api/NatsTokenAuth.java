@@ -28,16 +28,16 @@ import java.util.Optional;
     value = "self.metadata.name.matches('^[a-z]([-a-z0-9]{0,45}[a-z0-9])?$')",
     fieldPath = ".metadata.name",
     message =
-        "metadata.name must start with a letter, contain only lower-case letters, digits and '-',"
-            + " and have at most 47 characters: it becomes part of Service and pod names")
+        "metadata.name must start with a letter, contain only lowercase letters, digits"
+            + " and '-', and have at most 47 characters: it is used in Service and pod names")
 @ValidationRule(
     value =
         "!has(self.spec) || !has(self.spec.rotation) || !has(self.spec.rotation.interval) ||"
             + " !has(self.spec.token) || !has(self.spec.token.existingSecret)",
     fieldPath = ".spec.rotation.interval",
     message =
-        "spec.rotation.interval cannot go with spec.token.existingSecret: that token changes when"
-            + " the owner of the Secret changes it")
+        "spec.rotation.interval cannot be combined with spec.token.existingSecret."
+            + " Remove the interval, and rotate the token by updating your Secret")
 @ValidationRule(
     value =
         "!has(self.spec) || !has(self.spec.serverRef) || !has(self.spec.serverRef.name) || !("
@@ -50,9 +50,10 @@ import java.util.Optional;
             + " (has(self.spec.rotation.overlap) || has(self.spec.rotation.surge))))",
     fieldPath = ".spec.serverRef",
     message =
-        "spec.serverRef names servers that somebody else runs: only token, rotation.interval,"
-            + " rotation.window, authTimeout, commonLabels, clusterDomain, requireProof, paused and"
-            + " allowedNamespaces go with it. There is no overlap: every server has one configuration")
+        "spec.serverRef cannot be combined with server settings, rotation.overlap or"
+            + " rotation.surge. Remove all other fields except token, rotation.interval,"
+            + " rotation.window, authTimeout, commonLabels, clusterDomain, requireProof,"
+            + " paused and allowedNamespaces")
 @ValidationRule(
     value =
         "(has(self.spec) && has(self.spec.serverRef) && has(self.spec.serverRef.name) ?"
@@ -60,16 +61,17 @@ import java.util.Optional;
             + " && has(oldSelf.spec.serverRef.name) ? oldSelf.spec.serverRef.name : '')",
     fieldPath = ".spec.serverRef",
     message =
-        "spec.serverRef cannot be added, changed or removed: make another NatsTokenAuth instead")
+        "spec.serverRef cannot be added, changed or removed after creation, except for"
+            + " caSecretName. Create a new NatsTokenAuth instead")
 @ValidationRule(
     value =
         "(has(self.spec) && has(self.spec.jetstream)) =="
             + " (has(oldSelf.spec) && has(oldSelf.spec.jetstream))",
     fieldPath = ".spec.jetstream",
     message =
-        "spec.jetstream cannot be added to or taken from a resource that exists: while its servers"
-            + " restart one by one, those that store could not agree. Create another NatsTokenAuth"
-            + " with it and move the clients")
+        "spec.jetstream cannot be added or removed after creation: JetStream would have"
+            + " no quorum during the rolling update. Create a NatsTokenAuth with a different"
+            + " name and migrate the clients")
 @ValidationRule(
     value =
         "!has(self.spec) || !has(self.spec.jetstream) || !has(oldSelf.spec) ||"
@@ -77,9 +79,9 @@ import java.util.Optional;
             + " has(self.spec.jetstream.fileStore) == has(oldSelf.spec.jetstream.fileStore)",
     fieldPath = ".spec.jetstream.fileStore",
     message =
-        "spec.jetstream.fileStore cannot be added to or taken from a resource that exists: a"
-            + " StatefulSet keeps its kind of volumes. Create another NatsTokenAuth and move the"
-            + " clients")
+        "spec.jetstream.fileStore cannot be added or removed after creation: the volume"
+            + " claim templates of a StatefulSet are immutable. Create a NatsTokenAuth with a"
+            + " different name, so that no PVC is reused, and migrate the streams and clients")
 @ValidationRule(
     value =
         "!has(self.spec) || !has(self.spec.jetstream) || !has(oldSelf.spec) ||"
@@ -88,8 +90,9 @@ import java.util.Optional;
             + " (has(oldSelf.spec.replicas) ? oldSelf.spec.replicas : 1)",
     fieldPath = ".spec.replicas",
     message =
-        "spec.replicas cannot be lowered with spec.jetstream: streams would lose the replicas on the"
-            + " servers that go")
+        "spec.replicas cannot be decreased with spec.jetstream: streams would lose"
+            + " their replicas on the removed servers. Create a NatsTokenAuth with a different"
+            + " name, so that no PVC is reused, and migrate the streams and clients")
 @ValidationRule(
     value =
         "!has(self.spec) || !has(self.spec.jetstream) || !has(oldSelf.spec) ||"
@@ -98,9 +101,10 @@ import java.util.Optional;
             + " !has(self.spec.replicas) || self.spec.replicas == 1",
     fieldPath = ".spec.replicas",
     message =
-        "spec.replicas cannot go from 1 to more with spec.jetstream: nats-server deletes the streams"
-            + " of a single server that joins others. Create another NatsTokenAuth, with 3"
-            + " replicas, and copy the streams")
+        "spec.replicas cannot be increased from 1 with spec.jetstream: nats-server"
+            + " deletes the streams of a standalone server that joins a cluster. Create a"
+            + " NatsTokenAuth with a different name, so that no PVC is reused, and migrate the"
+            + " streams and clients")
 @ValidationRule(
     value =
         "!has(self.spec) || !has(self.spec.jetstream) || !has(self.spec.jetstream.fileStore) ||"
@@ -115,8 +119,8 @@ import java.util.Optional;
             + "quantity(oldSelf.status.claimSize)) >= 0",
     fieldPath = ".spec.jetstream.fileStore.pvc.size",
     message =
-        "spec.jetstream.fileStore.pvc.size cannot be less than the claims have by now, see"
-            + " status.claimSize: a claim cannot shrink")
+        "spec.jetstream.fileStore.pvc.size cannot be less than status.claimSize: a PVC"
+            + " cannot shrink. Set at least that size")
 @ValidationRule(
     value =
         "!has(self.spec) || !has(self.spec.jetstream) || !has(self.spec.jetstream.memoryStore) ||"
@@ -130,16 +134,17 @@ import java.util.Optional;
     fieldPath = ".spec.jetstream.memoryStore.maxSize",
     message =
         "spec.jetstream.memoryStore.maxSize must be less than the memory limit in"
-            + " spec.pod.resources: the kernel would kill a server before its streams are full")
+            + " spec.pod.resources, or the server could be OOM-killed. Decrease maxSize or"
+            + " increase the limit")
 @ValidationRule(
     value =
         "!has(self.spec) || !has(self.spec.mqtt) || !self.spec.mqtt.enabled ||"
             + " (has(self.spec.jetstream) && has(self.spec.jetstream.fileStore))",
     fieldPath = ".spec.mqtt",
     message =
-        "spec.mqtt needs spec.jetstream.fileStore: sessions, retained messages and those of QoS 1 and"
-            + " 2 are kept in streams on disk. A resource that exists cannot get it: create another"
-            + " NatsTokenAuth with both")
+        "spec.mqtt requires spec.jetstream.fileStore to store sessions and messages."
+            + " Set both. If this resource already exists without fileStore, create a"
+            + " NatsTokenAuth with a different name")
 @ValidationRule(
     value =
         "!has(self.spec) || !has(self.spec.mqtt) || !self.spec.mqtt.enabled ||"
@@ -147,91 +152,92 @@ import java.util.Optional;
             + " (has(self.spec.replicas) ? self.spec.replicas : 1)",
     fieldPath = ".spec.mqtt.streamReplicas",
     message =
-        "spec.mqtt.streamReplicas must not be more than spec.replicas: no client of MQTT could"
-            + " connect")
+        "spec.mqtt.streamReplicas must not exceed spec.replicas: MQTT clients would be"
+            + " unable to connect. Decrease or remove streamReplicas")
 @ValidationRule(
     value =
         "!has(self.spec) || !has(self.spec.service) || !has(self.spec.service.websocketNodePort) ||"
             + " (has(self.spec.websocket) && has(self.spec.websocket.enabled) &&"
             + " self.spec.websocket.enabled)",
     fieldPath = ".spec.service.websocketNodePort",
-    message = "spec.service.websocketNodePort needs spec.websocket.enabled: true")
+    message = "spec.service.websocketNodePort requires spec.websocket.enabled: true")
 @ValidationRule(
     value =
         "!has(self.spec) || !has(self.spec.service) || !has(self.spec.service.mqttNodePort) ||"
             + " (has(self.spec.mqtt) && self.spec.mqtt.enabled)",
     fieldPath = ".spec.service.mqttNodePort",
-    message = "spec.service.mqttNodePort needs spec.mqtt.enabled: true")
+    message = "spec.service.mqttNodePort requires spec.mqtt.enabled: true")
 @ValidationRule(
     value =
         "!has(self.spec) || !has(self.spec.service) || !has(self.spec.service.leafNodesNodePort) ||"
             + " (has(self.spec.leafNodes) && has(self.spec.leafNodes.enabled) &&"
             + " self.spec.leafNodes.enabled)",
     fieldPath = ".spec.service.leafNodesNodePort",
-    message = "spec.service.leafNodesNodePort needs spec.leafNodes.enabled: true")
+    message = "spec.service.leafNodesNodePort requires spec.leafNodes.enabled: true")
 @AdditionalPrinterColumn(
     name = "Servers",
-    getDescription =
-        "Servers that are ready on the newest configuration, of those that there should be.",
+    getDescription = "Number of ready, up-to-date servers out of the desired number.",
     jsonPath = ".status.servers",
     type = AdditionalPrinterColumn.Type.STRING)
 @AdditionalPrinterColumn(
     name = "Ready",
-    getDescription = "Whether clients are served as the newest spec says.",
+    getDescription = "Whether the servers are serving clients with the current spec.",
     jsonPath = ".status.conditions[?(@.type==\"Ready\")].status",
     type = AdditionalPrinterColumn.Type.STRING)
 @AdditionalPrinterColumn(
     name = "Verified",
-    getDescription = "Whether every server was seen to let in the token and nobody else.",
+    getDescription =
+        "Whether every server was verified to accept the token and reject a wrong or"
+            + " missing one.",
     jsonPath = ".status.conditions[?(@.type==\"Verified\")].status",
     type = AdditionalPrinterColumn.Type.STRING)
 @AdditionalPrinterColumn(
     name = "Phase",
-    getDescription = "Why Ready is as it is: Serving, a phase of a rotation, or what is wrong.",
+    getDescription = "Reason of the Ready condition: Serving, a rotation phase or a problem.",
     jsonPath = ".status.conditions[?(@.type==\"Ready\")].reason",
     type = AdditionalPrinterColumn.Type.STRING)
 @AdditionalPrinterColumn(
     name = "Token",
-    getDescription = "Number of the published token; it grows by one with every new one.",
+    getDescription = "Generation of the published token.",
     jsonPath = ".status.token.generation",
     type = AdditionalPrinterColumn.Type.INTEGER)
 @AdditionalPrinterColumn(
     name = "Old-Conns",
-    getDescription = "In an overlap: clients that are connected with the former token.",
+    getDescription = "Number of connections that use the previous token during an overlap.",
     jsonPath = ".status.rotation.previousTokenConnections",
     type = AdditionalPrinterColumn.Type.INTEGER)
 @AdditionalPrinterColumn(
     name = "Version",
-    getDescription = "Version of nats-server that was rolled out last.",
+    getDescription = "The nats-server version of the last completed rollout.",
     jsonPath = ".status.version",
     type = AdditionalPrinterColumn.Type.STRING,
     priority = 1)
 @AdditionalPrinterColumn(
     name = "Secret",
-    getDescription = "The Secret from which clients take the token.",
+    getDescription = "Secret from which clients read the token.",
     jsonPath = ".status.token.secretName",
     type = AdditionalPrinterColumn.Type.STRING,
     priority = 1)
 @AdditionalPrinterColumn(
     name = "Next-Rotation",
-    getDescription = "When the next scheduled rotation begins.",
+    getDescription = "Start time of the next scheduled rotation.",
     jsonPath = ".status.token.nextRotationAt",
     type = AdditionalPrinterColumn.Type.STRING,
     priority = 1)
 @AdditionalPrinterColumn(
     name = "Paused",
-    getDescription = "Whether spec.paused keeps the operator from acting.",
+    getDescription = "Whether reconciliation is paused by spec.paused.",
     jsonPath = ".spec.paused",
     type = AdditionalPrinterColumn.Type.BOOLEAN,
     priority = 1)
 @AdditionalPrinterColumn(
     name = "Age",
-    getDescription = "Since when the resource has existed.",
+    getDescription = "Time since the resource was created.",
     jsonPath = ".metadata.creationTimestamp",
     type = AdditionalPrinterColumn.Type.DATE)
 @AdditionalPrinterColumn(
     name = "Message",
-    getDescription = "What Ready says in a sentence.",
+    getDescription = "Message of the Ready condition.",
     jsonPath = ".status.conditions[?(@.type==\"Ready\")].message",
     type = AdditionalPrinterColumn.Type.STRING,
     priority = 1)

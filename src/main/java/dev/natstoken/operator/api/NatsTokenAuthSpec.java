@@ -24,8 +24,9 @@ public record NatsTokenAuthSpec(
         @Min(1)
         @Max(64)
         @JsonPropertyDescription(
-            "Number of NATS servers, 1 to 64, 1 by default. More than one form a full-mesh NATS"
-                + " cluster.")
+            "Number of NATS servers, from 1 to 64. Two or more form a full-mesh NATS"
+                + " cluster. With jetstream, the number cannot be decreased, or increased from 1."
+                + " Default: 1.")
         Integer replicas,
     @Size(max = 24)
         @Pattern("^2\\.[0-9]{1,3}\\.[0-9]{1,3}(-(alpine[0-9.]{0,6}|scratch))?$")
@@ -36,13 +37,18 @@ public record NatsTokenAuthSpec(
                     + " (int(self.split('-')[0].split('.')[1]) == 11 &&"
                     + " int(self.split('-')[0].split('.')[2]) >= 2)",
             message =
-                "version must be 2.11.2 or newer: older servers show the token in their monitoring"
-                    + " pages and cannot tell which configuration they run")
+                "version must be 2.11.2 or newer: older servers expose the token on their"
+                    + " monitoring endpoints and do not report which configuration they run")
         @JsonPropertyDescription(
-            "Version of nats-server, 2.15.2 by default; also the tag of the image. 2.11.2 or newer.")
+            "Version of nats-server, used as the image tag. Must be 2.11.2 or newer."
+                + " Default: 2.15.2.")
         String version,
-    @Nullable @JsonPropertyDescription("Where the server image comes from.") ImageSpec image,
-    @Nullable @JsonPropertyDescription("The token that clients need.") TokenSpec token,
+    @Nullable @JsonPropertyDescription("Container image settings for the servers.") ImageSpec image,
+    @Nullable
+        @JsonPropertyDescription(
+            "Source of the authentication token, and settings for the Secret that publishes"
+                + " it to clients.")
+        TokenSpec token,
     @Nullable
         @ValidationRule(
             value =
@@ -53,14 +59,14 @@ public record NatsTokenAuthSpec(
                     + " duration(self.overlap) <= duration(self.interval)",
             message =
                 "rotation.overlap must not be longer than rotation.interval: the next rotation"
-                    + " would be due before the former token is gone")
+                    + " would be due before the current one ends. Decrease overlap or increase"
+                    + " interval")
         @ValidationRule(
             value = "!has(self.window) || has(self.interval)",
             message =
-                "rotation.window needs rotation.interval: rotations that somebody asks for do not"
-                    + " wait for it")
-        @JsonPropertyDescription(
-            "When the token changes by itself, and how long the former one works beside it.")
+                "rotation.window requires rotation.interval: it applies only to scheduled"
+                    + " rotations. Set an interval or remove the window")
+        @JsonPropertyDescription("Schedule and overlap period of token rotations.")
         RotationSpec rotation,
     @Size(max = 3)
         @Pattern("^[1-9][0-9]?s$")
@@ -68,67 +74,79 @@ public record NatsTokenAuthSpec(
             value = "!self.matches('^[0-9]+s$') || int(self.replace('s', '')) <= 60",
             message = "authTimeout must be between 1s and 60s")
         @JsonPropertyDescription(
-            "How long a client may take to present its token, in seconds such as 5s (the default)."
-                + " Between 1s and 60s.")
+            "Time that a client has to authenticate after connecting, in whole seconds from"
+                + " 1s to 60s. Default: 5s.")
         String authTimeout,
-    @Nullable
-        @JsonPropertyDescription(
-            "Limits of each server. An absent one is nats-server's own default.")
+    @Nullable @JsonPropertyDescription("Connection, message and shutdown limits of each server.")
         LimitsSpec limits,
-    @Nullable @JsonPropertyDescription("What the servers log.") LoggingSpec logging,
-    @Nullable @JsonPropertyDescription("How the server pods are placed and marked.")
+    @Nullable @JsonPropertyDescription("Server logging settings.") LoggingSpec logging,
+    @Nullable
+        @JsonPropertyDescription("Scheduling, resources, identity and metadata of the server pods.")
         ServerPodSpec pod,
-    @Nullable @JsonPropertyDescription("The Service for clients.") ServiceSpec service,
-    @Nullable @JsonPropertyDescription("Who may open connections to the servers.")
+    @Nullable @JsonPropertyDescription("Settings for the client Service.") ServiceSpec service,
+    @Nullable
+        @JsonPropertyDescription(
+            "Restricts network access to the servers. Requires a network plugin that"
+                + " enforces NetworkPolicies.")
         NetworkPolicySpec networkPolicy,
-    @Nullable @JsonPropertyDescription("The listener for WebSocket clients.")
+    @Nullable @JsonPropertyDescription("WebSocket listener settings. Default: disabled.")
         WebsocketSpec websocket,
-    @Nullable @JsonPropertyDescription("The listener for MQTT clients.") MqttSpec mqtt,
-    @Nullable @JsonPropertyDescription("The listener for leaf nodes.") LeafNodesSpec leafNodes,
+    @Nullable @JsonPropertyDescription("MQTT listener settings. Default: disabled.") MqttSpec mqtt,
+    @Nullable @JsonPropertyDescription("Leaf node listener settings. Default: disabled.")
+        LeafNodesSpec leafNodes,
     @Nullable
         @JsonPropertyDescription(
-            "What the servers store (JetStream): nothing if absent. Cannot be added or taken away"
-                + " later; meanwhile replicas cannot be lowered, and one server stays one.")
+            "Enables JetStream persistence. Requires memoryStore, fileStore or both. Cannot"
+                + " be added or removed after creation, and restricts changes to replicas."
+                + " Default: disabled.")
         JetStreamSpec jetstream,
-    @Nullable @JsonPropertyDescription("TLS of the servers; none if absent.") TlsSpec tls,
-    @Nullable @JsonPropertyDescription("Metrics of the servers.") MonitoringSpec monitoring,
     @Nullable
         @JsonPropertyDescription(
-            "A StatefulSet of nats-servers that somebody else runs, such as that of the official"
-                + " chart. The operator then makes the token Secret and the ConfigMap NAME-nats-auth"
-                + " with the authorization block, which your nats.conf includes, and restarts the"
-                + " pods by an annotation of their template. Only token, rotation.interval,"
-                + " rotation.window, authTimeout, commonLabels, clusterDomain, requireProof, paused and allowedNamespaces go"
-                + " with it. Cannot be added or removed later, and its name not changed.")
+            "TLS settings for client connections and cluster routes. Default: no TLS.")
+        TlsSpec tls,
+    @Nullable @JsonPropertyDescription("Prometheus metrics for the servers. Default: disabled.")
+        MonitoringSpec monitoring,
+    @Nullable
+        @JsonPropertyDescription(
+            "Enables attach mode, which manages the token of an existing NATS StatefulSet,"
+                + " such as one from the official Helm chart. The operator creates the token"
+                + " Secret and the ConfigMap NAME-nats-auth, whose authorization block your"
+                + " nats.conf must include. It restarts the servers by annotating the pod"
+                + " template. Rotations have no overlap. Can be combined only with token,"
+                + " rotation.interval, rotation.window, authTimeout, commonLabels, clusterDomain,"
+                + " requireProof, paused and allowedNamespaces. Cannot be added or removed after"
+                + " creation.")
         ServerRef serverRef,
     @ValidationRule(value = UserMetadata.KEYS_RULE, message = UserMetadata.KEYS_MESSAGE)
         @JsonPropertyDescription(
-            "Further labels of everything that is made for this resource, up to 32, except for"
-                + " PersistentVolumeClaims, whose labels could not follow. The operator's own cannot be"
-                + " changed; pod.labels and service.labels win over these. A change of them restarts"
-                + " the servers one by one.")
+            "Up to 32 additional labels for all objects created for this resource, except"
+                + " PersistentVolumeClaims. Labels in pod.labels and service.labels take"
+                + " precedence. The operator's labels cannot be overridden. A change triggers a"
+                + " rolling update.")
         Map<String, @Size(max = 63) @Pattern(UserMetadata.LABEL_VALUE) String> commonLabels,
     @JsonPropertyDescription(
-            "Whether servers that could not be proved (Verified is Unknown) are not Ready; false by"
-                + " default: readiness then decides.")
+            "Keeps Ready false while the operator cannot verify token authentication"
+                + " (Verified is Unknown). If false, pod readiness is sufficient in that case."
+                + " Default: false.")
         Boolean requireProof,
     @JsonPropertyDescription(
-            "While true the operator changes and repairs nothing for this resource; false by default.")
+            "Pauses reconciliation of this resource, including rotation, revocation and"
+                + " drift correction. The servers keep running. Default: false.")
         Boolean paused,
     @Nullable
         @JsonPropertyDescription(
-            "Other namespaces that get the token when a NatsTokenAccess there asks for it; none if"
-                + " absent. Where networkPolicy.clients names who may connect, these may, too. A"
-                + " namespace that is taken out loses its Secret at once, and with the next rotation"
-                + " the token.")
+            "Namespaces that can obtain the token with a NatsTokenAccess. The"
+                + " NetworkPolicy also allows them to connect if networkPolicy.clients is set."
+                + " Removing a namespace deletes its copy of the Secret, but the token stays valid"
+                + " until it is rotated or revoked. Default: none.")
         AllowedNamespaces allowedNamespaces,
     @Size(max = 64)
         @Pattern("^([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?\\.)*[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$")
         @JsonPropertyDescription(
-            "Domain of the Kubernetes cluster, cluster.local as a rule. With it clients are told full"
-                + " names, which end in .svc.cluster.local, for resolvers that complete none with so"
-                + " many dots, as in Alpine. A certificate of tls needs these names as well. A change"
-                + " of it restarts the servers one by one.")
+            "DNS domain of the Kubernetes cluster, usually cluster.local. If set, clients"
+                + " receive fully qualified server names, which some resolvers require, such as"
+                + " Alpine's. The TLS certificate must then include these names. A change triggers"
+                + " a rolling update. Default: names end in .svc.")
         String clusterDomain) {
 
   /** Newest nats-server that the end-to-end tests ran with. */

@@ -13,39 +13,44 @@ import java.util.List;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record NatsTokenAuthStatus(
-    @JsonPropertyDescription("The metadata.generation that this status speaks of.")
+    @JsonPropertyDescription("The metadata.generation that this status describes.")
         Long observedGeneration,
-    @JsonPropertyDescription("Ready, Reconciling, Stalled and Verified, after kstatus, and Paused.")
+    @JsonPropertyDescription(
+            "Conditions such as Ready, Reconciling, Stalled, Verified and Paused, which"
+                + " follow kstatus conventions.")
         List<Condition> conditions,
     @StatusReplicas
         @JsonPropertyDescription(
-            "Number of server pods that exist, but for the second one of a rotation with one replica.")
+            "Number of server pods, excluding the temporary pod that rotation.surge adds.")
         Integer replicas,
-    @JsonPropertyDescription("Number of server pods that are ready on the newest configuration.")
+    @JsonPropertyDescription("Number of ready server pods that run the latest configuration.")
         Integer readyReplicas,
-    @JsonPropertyDescription(
-            "The same of those that there should be, such as 3/3; for the column SERVERS.")
+    @JsonPropertyDescription("Ready, up-to-date servers out of the desired number, such as 3/3.")
         String servers,
     @LabelSelector @JsonPropertyDescription("Label selector of the server pods.") String selector,
-    @JsonPropertyDescription("The token in use, without its value.") TokenStatus token,
-    @JsonPropertyDescription("The rotation that runs; absent while none does.")
+    @JsonPropertyDescription("Metadata of the published token. Does not include its value.")
+        TokenStatus token,
+    @JsonPropertyDescription(
+            "Progress of the current rotation. Unset if no rotation is in progress.")
         RotationStatus rotation,
     @JsonPropertyDescription(
-            "Digest of the configuration that the servers should run; /varz of each shows the same.")
+            "Digest of the desired server configuration. An up-to-date server reports the"
+                + " same digest at /varz.")
         String configDigest,
-    @JsonPropertyDescription(
-            "Version of nats-server that runs on all servers; changes at the end of a roll.")
+    @JsonPropertyDescription("Version of nats-server. Updated when a rollout completes.")
         String version,
-    @JsonPropertyDescription("Address of the client Service, without a token.") String endpoint,
-    @JsonPropertyDescription("Service Binding: the Secret that clients bind to.") Binding binding,
+    @JsonPropertyDescription("Address of the client Service, without credentials.") String endpoint,
+    @JsonPropertyDescription("The Secret that workloads bind to through Service Binding.")
+        Binding binding,
     @Size(max = 32)
         @JsonPropertyDescription(
-            "Size that the PersistentVolumeClaims of the servers ask for, the largest if they differ; the"
-                + " size before while the storage cannot give it. Absent without"
-                + " jetstream.fileStore.")
+            "Largest size requested by the servers' PersistentVolumeClaims. Shows the"
+                + " previous size if the storage cannot provide a requested expansion. Unset"
+                + " without jetstream.fileStore.")
         String claimSize,
     @JsonPropertyDescription(
-            "When the first of the certificates of spec.tls expires (UTC, RFC 3339); absent without.")
+            "Earliest expiry time of the certificates in spec.tls (UTC, RFC 3339). Unset"
+                + " without TLS.")
         String certificateExpiresAt) {
 
   /** This status, with what another one says of how many servers there are, and of itself. */
@@ -71,50 +76,57 @@ public record NatsTokenAuthStatus(
   @JsonInclude(JsonInclude.Include.NON_NULL)
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record TokenStatus(
-      @JsonPropertyDescription("Secret from which clients take the token.") String secretName,
-      @JsonPropertyDescription("Grows by one with every new token.") Long generation,
-      @JsonPropertyDescription("When this token came into use (UTC, RFC 3339).") String createdAt,
+      @JsonPropertyDescription("Name of the Secret from which clients read the token.")
+          String secretName,
+      @JsonPropertyDescription("Sequence number of the token, incremented for each new token.")
+          Long generation,
+      @JsonPropertyDescription("Time when the token came into use (UTC, RFC 3339).")
+          String createdAt,
       @JsonPropertyDescription(
-              "Why it came into use: Created, Requested, Scheduled, ExistingSecretChanged, Edited,"
-                  + " Discarded or OldCopy.")
+              "Cause of the last token change: Created, Requested, Scheduled,"
+                  + " ExistingSecretChanged, Edited, Discarded or OldCopy.")
           String reason,
       @JsonPropertyDescription(
-              "When the next scheduled rotation begins (UTC, RFC 3339); absent without an interval.")
+              "Start time of the next scheduled rotation (UTC, RFC 3339). Unset without"
+                  + " rotation.interval.")
           String nextRotationAt) {}
 
   /** A rotation during which both tokens work. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record RotationStatus(
-      @JsonPropertyDescription("Prepare, Split, Overlap or Finish.") String phase,
-      @JsonPropertyDescription("Why the token changes; as in token.reason.") String reason,
-      @JsonPropertyDescription("Number of the former token.") Long fromGeneration,
-      @JsonPropertyDescription("Number of the new token.") Long toGeneration,
-      @JsonPropertyDescription("When the operator first reported it (UTC, RFC 3339).")
+      @JsonPropertyDescription("Current phase: Prepare, Split, Overlap or Finish.") String phase,
+      @JsonPropertyDescription("Cause of the rotation. See token.reason for the values.")
+          String reason,
+      @JsonPropertyDescription("Generation of the previous token.") Long fromGeneration,
+      @JsonPropertyDescription("Generation of the new token.") Long toGeneration,
+      @JsonPropertyDescription(
+              "Time when the operator first reported the rotation (UTC, RFC 3339).")
           String startedAt,
       @JsonPropertyDescription(
-              "When the former token stops working at the latest (UTC, RFC 3339); from the phase"
-                  + " Overlap on.")
+              "Deadline of the overlap (UTC, RFC 3339), after which a rolling update removes"
+                  + " the previous token. Set from the Overlap phase onward.")
           String overlapEndsAt,
       @JsonPropertyDescription(
-              "Clients that are connected with the former token; absent while unknown.")
+              "Number of connections that use the previous token. Unset if unknown.")
           Integer previousTokenConnections,
-      @JsonPropertyDescription("Up to 20 of these clients.") List<Straggler> stragglers) {}
+      @JsonPropertyDescription("Up to 20 clients that are still connected with the previous token.")
+          List<Straggler> stragglers) {}
 
   /** A client that is connected with the former token. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record Straggler(
-      @JsonPropertyDescription("The name that the client gave itself, or its client id with MQTT.")
+      @JsonPropertyDescription("Connection name set by the client, or its MQTT client ID.")
           String name,
       @JsonPropertyDescription(
-              "Namespace of its pod; absent where that is unknown. Looked for here and in the"
-                  + " namespaces that have the token by a NatsTokenAccess.")
+              "Namespace of the client's pod, if known. The operator searches this namespace"
+                  + " and those that receive the token through a NatsTokenAccess.")
           String namespace,
-      @JsonPropertyDescription("Name of its pod; absent where that is unknown.") String pod,
-      @JsonPropertyDescription("Address of the client.") String ip,
-      @JsonPropertyDescription("Language of its client library, or mqtt.") String language,
-      @JsonPropertyDescription("Version of its client library.") String version) {}
+      @JsonPropertyDescription("Name of the client's pod, if known.") String pod,
+      @JsonPropertyDescription("IP address of the client.") String ip,
+      @JsonPropertyDescription("Language of the client library, or mqtt.") String language,
+      @JsonPropertyDescription("Version of the client library.") String version) {}
 
   /** Name of the Secret, as the Service Binding specification wants it. */
   @JsonIgnoreProperties(ignoreUnknown = true)

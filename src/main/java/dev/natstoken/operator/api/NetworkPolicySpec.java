@@ -16,23 +16,24 @@ import java.util.List;
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record NetworkPolicySpec(
     @JsonPropertyDescription(
-            "Whether the servers have a NetworkPolicy, true by default. It lets in clients as said"
-                + " below, routes from the other servers alone, and to the monitoring port only the"
-                + " operator and the scrapers. The operator is always let in.")
+            "Creates a NetworkPolicy for the servers. It opens the client ports to"
+                + " networkPolicy.clients, the route port to the other servers, and the monitoring"
+                + " port to networkPolicy.scrapers. It also allows the operator's connections."
+                + " Default: true.")
         Boolean enabled,
     @Size(min = 1, max = 16)
         @ValidationRule(value = PEERS_RULE, message = PEERS_MESSAGE)
         @JsonPropertyDescription(
-            "Who may connect as a client: 1 to 16 peers of a NetworkPolicy, each with podSelector,"
-                + " namespaceSelector (both: pods of these namespaces) or ipBlock. Everybody if"
-                + " absent.")
+            "From 1 to 16 NetworkPolicy peers that can connect as clients. Each peer has"
+                + " either an ipBlock, or one or both of podSelector and namespaceSelector."
+                + " Default: all sources.")
         List<NetworkPolicyPeer> clients,
     @Size(max = 16)
         @ValidationRule(value = PEERS_RULE, message = PEERS_MESSAGE)
         @JsonPropertyDescription(
-            "Who besides the operator may read the monitoring port (8222), such as Prometheus: up to"
-                + " 16 peers as above, nobody if absent. That port knows no token and shows names and"
-                + " addresses of clients.")
+            "Up to 16 NetworkPolicy peers, such as Prometheus, that can reach the"
+                + " monitoring port (8222) and the exporter. The monitoring port is"
+                + " unauthenticated and exposes client names and addresses. Default: none.")
         List<NetworkPolicyPeer> scrapers) {
 
   static final NetworkPolicySpec EMPTY = new NetworkPolicySpec(null, null, null);
@@ -40,7 +41,7 @@ public record NetworkPolicySpec(
   private static final String PEERS_RULE =
       "self.all(p, has(p.ipBlock) != (has(p.podSelector) || has(p.namespaceSelector)))";
   private static final String PEERS_MESSAGE =
-      "a peer needs podSelector, namespaceSelector or both, or else ipBlock alone";
+      "each peer must set podSelector, namespaceSelector or both, or only ipBlock";
 
   public boolean enabledOrDefault() {
     return !Boolean.FALSE.equals(enabled);

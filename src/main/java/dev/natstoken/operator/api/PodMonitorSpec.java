@@ -22,13 +22,15 @@ import java.util.Map;
 public record PodMonitorSpec(
     @Required
         @JsonPropertyDescription(
-            "Whether there is a PodMonitor for the exporters. Where Kubernetes does not know that"
-                + " kind, Ready says so and nothing else changes.")
+            "Creates a PodMonitor for the exporters. If the PodMonitor CRD is not"
+                + " installed, the message of the Ready condition reports this and the servers are"
+                + " unaffected.")
         Boolean enabled,
     @ValidationRule(value = UserMetadata.KEYS_RULE, message = UserMetadata.KEYS_MESSAGE)
         @JsonPropertyDescription(
-            "Further labels of the PodMonitor, up to 32, such as the one by which your Prometheus"
-                + " picks its monitors. The operator's own cannot be changed.")
+            "Up to 32 additional labels for the PodMonitor, for example to match the"
+                + " podMonitorSelector of your Prometheus. The operator's labels cannot be"
+                + " overridden.")
         Map<String, @Size(max = 63) @Pattern(UserMetadata.LABEL_VALUE) String> labels,
     @Size(max = 7)
         @Pattern(DurationText.PATTERN)
@@ -36,8 +38,8 @@ public record PodMonitorSpec(
             value = PodMonitorSpec.UP_TO_AN_HOUR,
             message = "podMonitor.interval must be between 1s and 1h")
         @JsonPropertyDescription(
-            "How often the metrics are read, such as 30s: 1s to 1h; the interval of Prometheus if"
-                + " absent.")
+            "Scrape interval, from 1s to 1h. Default: the global scrape interval of"
+                + " Prometheus.")
         String interval,
     @Size(max = 7)
         @Pattern(DurationText.PATTERN)
@@ -45,9 +47,9 @@ public record PodMonitorSpec(
             value = PodMonitorSpec.UP_TO_AN_HOUR,
             message = "podMonitor.scrapeTimeout must be between 1s and 1h")
         @JsonPropertyDescription(
-            "How long one read may take, such as 10s: 1s to 1h; the timeout of Prometheus if absent."
-                + " Not longer than interval, and without that not longer than the interval of"
-                + " Prometheus: Prometheus Operator would leave the PodMonitor out.")
+            "Scrape timeout, from 1s to 1h. Must not exceed interval. If interval is unset"
+                + " and the timeout exceeds the global scrape interval, Prometheus Operator"
+                + " ignores the PodMonitor. Default: the global scrape timeout of Prometheus.")
         String scrapeTimeout) {
 
   static final String UP_TO_AN_HOUR =

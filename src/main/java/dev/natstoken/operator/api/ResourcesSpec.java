@@ -23,11 +23,15 @@ import java.util.Map;
             + " [{'requests': self.requests[k], 'limits': self.limits[k]}].all(p,"
             + " !isQuantity(string(p.requests)) || !isQuantity(string(p.limits)) ||"
             + " quantity(string(p.requests)).compareTo(quantity(string(p.limits))) <= 0))",
-    message = "a request must not be higher than the limit of the same name")
+    message =
+        "a request must not exceed the limit for the same resource. Decrease the"
+            + " request or increase the limit")
 public record ResourcesSpec(
-    @JsonPropertyDescription("What a node must have free, such as {cpu: 500m, memory: 256Mi}.")
+    @JsonPropertyDescription(
+            "Resources reserved for the container, such as {cpu: 500m, memory: 256Mi}. Must"
+                + " not exceed limits.")
         Map<String, Quantity> requests,
-    @JsonPropertyDescription("What may be used at most, such as {memory: 1Gi}.")
+    @JsonPropertyDescription("Maximum resources that the container can use, such as {memory: 1Gi}.")
         Map<String, Quantity> limits) {
 
   static final ResourcesSpec EMPTY = new ResourcesSpec(null, null);

@@ -23,29 +23,31 @@ public record RotationSpec(
                     + "') || duration(self) >= duration('1m')",
             message = "rotation.interval must be 1m or longer")
         @JsonPropertyDescription(
-            "How long a token is used at most, such as 720h; up to a tenth is taken off, so that"
-                + " many resources do not rotate together. 1m or longer. Absent: the token changes"
-                + " only when asked. Not with token.existingSecret, which changes when its owner"
-                + " changes it.")
+            "Time between scheduled rotations, such as 720h; at least 1m. A rotation is due"
+                + " up to 10% early, so that resources do not all rotate at once. This is not a"
+                + " maximum token age: rotation.window can delay a rotation, and the token stays"
+                + " valid until the rotation ends. Cannot be combined with token.existingSecret."
+                + " Default: no scheduled rotation.")
         String interval,
     @Size(min = 2, max = 20)
         @Pattern(DurationText.COMPOUND)
         @JsonPropertyDescription(
-            "How long the former token works beside the new one, such as 10m (the default; the"
-                + " interval if that is shorter). It ends early when no client is connected with the"
-                + " former token any more, but not before 90s. 0s: the former token stops working"
-                + " server by server.")
+            "How long both the previous and the new token are accepted. Must not exceed"
+                + " interval. After 90s, the overlap ends early if no client uses the previous"
+                + " token. With 0s, each server rejects the previous token as soon as it restarts."
+                + " Default: 10m, or interval if that is shorter.")
         String overlap,
     @JsonPropertyDescription(
-            "With one replica: a second server runs for the time of the overlap, so that both tokens"
-                + " work. true by default. false, and always with jetstream: a new token cuts the"
-                + " clients while the only server restarts. Without effect with more replicas.")
+            "With 1 replica, runs a temporary second server during a rotation so that both"
+                + " tokens work. If false, and always with jetstream, a rotation causes downtime"
+                + " while the single server restarts. Ignored with 2 or more replicas. Default:"
+                + " true.")
         Boolean surge,
     @Nullable
         @JsonPropertyDescription(
-            "When rotations of interval may begin; one that is missed waits for the next time. Any"
-                + " time if absent. Rotations by request, and of a token that was discarded, do not"
-                + " wait.")
+            "Maintenance window in which scheduled rotations can start. A missed rotation"
+                + " starts in the next window. Does not delay manual rotation or revocation."
+                + " Requires interval. Default: any time.")
         WindowSpec window) {
 
   static final RotationSpec EMPTY = new RotationSpec(null, null, null, null);

@@ -14,14 +14,14 @@ import java.util.Map;
 public record SecretSpec(
     @ValidationRule(value = UserMetadata.KEYS_RULE, message = UserMetadata.KEYS_MESSAGE)
         @JsonPropertyDescription(
-            "Further labels of the Secret, up to 32. The operator's own cannot be changed; these win"
-                + " over commonLabels.")
+            "Up to 32 additional labels for the Secret, which take precedence over"
+                + " commonLabels. The operator's labels cannot be overridden.")
         Map<String, @Size(max = 63) @Pattern(UserMetadata.LABEL_VALUE) String> labels,
     @ValidationRule(value = UserMetadata.TEXT_RULE, message = UserMetadata.TEXT_MESSAGE)
         @ValidationRule(value = UserMetadata.KEYS_RULE, message = UserMetadata.KEYS_MESSAGE)
         @JsonPropertyDescription(
-            "Further annotations of the Secret, up to 32 and 16384 characters, such as those of a"
-                + " tool that copies it to other namespaces.")
+            "Up to 32 additional annotations for the Secret, with at most 16384 characters"
+                + " in total.")
         Map<String, @Size(max = 4096) String> annotations,
     @ValidationRule(value = TemplateRules.TEXT_RULE, message = TemplateRules.TEXT_MESSAGE)
         @ValidationRule(value = TemplateRules.KEYS_RULE, message = TemplateRules.KEYS_MESSAGE)
@@ -32,10 +32,10 @@ public record SecretSpec(
             value = TemplateRules.PLACEHOLDERS_RULE,
             message = TemplateRules.PLACEHOLDERS_MESSAGE)
         @JsonPropertyDescription(
-            "Further keys of the Secret, up to 32, each with its text, in which {{token}},"
-                + " {{servers}}, {{url}}, {{host}}, {{port}} and {{ca}} stand for what the Secret has"
-                + " under token, servers, url, host, port and ca.crt. Up to 16384 characters"
-                + " together, and 256 KiB when filled in.")
+            "Up to 32 additional Secret keys, each with a template for its value. The"
+                + " placeholders {{token}}, {{servers}}, {{url}}, {{host}} and {{port}} expand to"
+                + " the Secret keys of the same name, and {{ca}} to ca.crt. Limited to 16384"
+                + " characters in total, and to 256 KiB after expansion.")
         Map<String, @Size(max = 8192) String> template) {
 
   static final SecretSpec EMPTY = new SecretSpec(null, null, null);

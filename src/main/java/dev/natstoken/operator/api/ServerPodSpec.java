@@ -23,60 +23,69 @@ import java.util.Map;
 @JsonIgnoreProperties(ignoreUnknown = true)
 @ValidationRule(
     value = "!has(self.runAsUser) || !has(self.userFromPlatform) || !self.userFromPlatform",
-    message = "pod.runAsUser cannot go with pod.userFromPlatform: the platform would set another")
+    message =
+        "pod.runAsUser cannot be combined with pod.userFromPlatform. Remove one of the"
+            + " two fields")
 public record ServerPodSpec(
     @ValidationRule(value = UserMetadata.KEYS_RULE, message = UserMetadata.KEYS_MESSAGE)
         @JsonPropertyDescription(
-            "Further labels of the pods, up to 32. The operator's own cannot be changed.")
+            "Up to 32 additional labels for the pods. The operator's labels cannot be"
+                + " overridden.")
         Map<String, @Size(max = 63) @Pattern(UserMetadata.LABEL_VALUE) String> labels,
     @ValidationRule(value = UserMetadata.TEXT_RULE, message = UserMetadata.TEXT_MESSAGE)
         @ValidationRule(value = UserMetadata.KEYS_RULE, message = UserMetadata.KEYS_MESSAGE)
         @JsonPropertyDescription(
-            "Further annotations of the pods, up to 32 and 16384 characters. The operator's own cannot be changed.")
+            "Up to 32 additional annotations for the pods, with at most 16384 characters in"
+                + " total. The operator's annotations cannot be overridden.")
         Map<String, @Size(max = 4096) String> annotations,
     @Nullable
         @JsonPropertyDescription(
-            "What the server container asks for and may use; nothing is set if absent. With a memory"
-                + " limit the server also gets GOMEMLIMIT, nine tenths of it, so that it collects"
-                + " garbage before the kernel kills it.")
+            "Resource requests and limits of the server container. A memory limit also sets"
+                + " GOMEMLIMIT to 90% of the limit, which reduces the risk of an OOM kill."
+                + " Default: none.")
         ResourcesSpec resources,
     @ValidationRule(
             value = UserMetadata.WELL_FORMED_RULE,
             message = UserMetadata.WELL_FORMED_MESSAGE)
-        @JsonPropertyDescription("Labels that a node must have to run a server, up to 32.")
+        @JsonPropertyDescription("Up to 32 labels that a node must have to run a server.")
         Map<String, @Size(max = 63) @Pattern(UserMetadata.LABEL_VALUE) String> nodeSelector,
     @Size(max = 32)
-        @JsonPropertyDescription(
-            "Taints of nodes that the servers put up with, up to 32, as in any pod.")
+        @JsonPropertyDescription("Up to 32 tolerations, in the same format as in a Pod.")
         List<Toleration> tolerations,
-    @Nullable @JsonPropertyDescription("Rules for the choice of nodes, as in any pod.")
+    @Nullable
+        @JsonPropertyDescription(
+            "Node affinity, pod affinity and pod anti-affinity, in the same format as in a"
+                + " Pod.")
         Affinity affinity,
     @Size(max = 8)
         @JsonPropertyDescription(
-            "How the servers spread over nodes and zones, up to 8, as in any pod. Absent: over nodes,"
-                + " as far as there are any (kubernetes.io/hostname, ScheduleAnyway); an empty list:"
-                + " no rule. One without a labelSelector counts the servers of this resource.")
+            "Up to 8 topology spread constraints, in the same format as in a Pod. A"
+                + " constraint without a labelSelector selects this resource's servers. An empty"
+                + " list sets no constraint. Default: spread across nodes where possible"
+                + " (kubernetes.io/hostname, ScheduleAnyway).")
         List<TopologySpreadConstraint> topologySpreadConstraints,
     @Size(max = 253)
         @Pattern("^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$")
-        @JsonPropertyDescription("Name of a PriorityClass for the pods.")
+        @JsonPropertyDescription(
+            "PriorityClass of the pods. Default: the cluster's default priority.")
         String priorityClassName,
     @Size(min = 1, max = 253)
         @Pattern("^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$")
         @JsonPropertyDescription(
-            "Name of a ServiceAccount of this namespace for the pods, default if absent: for its pull"
-                + " secrets, and for policies that go by it. Its token is never mounted.")
+            "ServiceAccount of the pods, for image pull secrets and identity-based"
+                + " policies. Its API token is not mounted. Default: the ServiceAccount named"
+                + " default.")
         String serviceAccountName,
     @Min(1)
         @Max(2147483647)
         @JsonPropertyDescription(
-            "Number of the user and of the group that the servers run as and own their volumes as,"
-                + " 1000 by default. Never root.")
+            "User and group ID that runs the servers and owns their volumes. Cannot be 0"
+                + " (root) or be combined with userFromPlatform. Default: 1000.")
         Integer runAsUser,
     @JsonPropertyDescription(
-            "Whether user and groups are left to the platform, as OpenShift wants it, which gives each"
-                + " namespace numbers of its own; false by default. Elsewhere the image must then name"
-                + " a user, which nats-server's own does not.")
+            "Leaves user and group IDs unset so that the platform can assign them, as"
+                + " OpenShift requires. On other platforms the image must then specify a non-root"
+                + " user, which the official nats image does not. Default: false.")
         Boolean userFromPlatform) {
 
   static final ServerPodSpec EMPTY =

@@ -14,13 +14,14 @@ public record ServerRef(
     @Required
         @Size(min = 1, max = 253)
         @Pattern("^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$")
-        @JsonPropertyDescription("Name of a StatefulSet in the namespace of this resource.")
+        @JsonPropertyDescription(
+            "Name of a StatefulSet in the namespace of this resource. Immutable.")
         String name,
     @Size(min = 1, max = 253)
         @Pattern("^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$")
         @JsonPropertyDescription(
-            "Name of a Secret in the namespace of this resource whose ca.crt vouches for the"
-                + " certificates of these servers. With it they are proved over TLS and clients get"
-                + " that ca.crt; without it, servers with TLS are not shown the token, and Verified"
-                + " stays Unknown.")
+            "Name of a Secret in this namespace whose ca.crt contains the CA of the server"
+                + " certificates. The operator uses it to verify authentication over TLS and"
+                + " publishes it to clients. If unset, the operator does not send the token to"
+                + " servers that use TLS, and Verified stays Unknown.")
         String caSecretName) {}

@@ -20,22 +20,22 @@ import java.util.Optional;
         "(has(self.type) && self.type == 'LoadBalancer') || !(has(self.loadBalancerClass) ||"
             + " has(self.loadBalancerSourceRanges))",
     message =
-        "service.loadBalancerClass and service.loadBalancerSourceRanges need service.type"
-            + " LoadBalancer")
+        "service.loadBalancerClass and service.loadBalancerSourceRanges require"
+            + " service.type LoadBalancer")
 @ValidationRule(
     value =
         "(has(self.type) && self.type != 'ClusterIP') || !(has(self.nodePort) ||"
             + " has(self.externalTrafficPolicy))",
     message =
-        "service.nodePort and service.externalTrafficPolicy need service.type NodePort or"
-            + " LoadBalancer")
+        "service.nodePort and service.externalTrafficPolicy require service.type"
+            + " NodePort or LoadBalancer")
 @ValidationRule(
     value =
         "(has(self.type) && self.type != 'ClusterIP') || !(has(self.websocketNodePort) ||"
             + " has(self.mqttNodePort) || has(self.leafNodesNodePort))",
     message =
-        "service.websocketNodePort, service.mqttNodePort and service.leafNodesNodePort need"
-            + " service.type NodePort or LoadBalancer")
+        "service.websocketNodePort, service.mqttNodePort and service.leafNodesNodePort"
+            + " require service.type NodePort or LoadBalancer")
 @ValidationRule(
     value =
         ServiceSpec.NODE_PORTS + ".all(p, " + ServiceSpec.NODE_PORTS + ".exists_one(q, p == q))",
@@ -52,73 +52,84 @@ import java.util.Optional;
             + " ClusterIP first")
 @ValidationRule(
     value = "!has(self.externalPort) || has(self.externalHost)",
-    message = "service.externalPort needs service.externalHost")
+    message = "service.externalPort requires service.externalHost")
 public record ServiceSpec(
     @JsonPropertyDescription(
-            "How the Service is reached: ClusterIP (the default) within the cluster, NodePort at every"
-                + " node, LoadBalancer from outside.")
+            "Service type. NodePort and LoadBalancer expose the servers outside the"
+                + " Kubernetes cluster. Default: ClusterIP.")
         Type type,
     @ValidationRule(value = UserMetadata.KEYS_RULE, message = UserMetadata.KEYS_MESSAGE)
         @JsonPropertyDescription(
-            "Further labels of the Service, up to 32. The operator's own cannot be changed.")
+            "Up to 32 additional labels for the Service. The operator's labels cannot be"
+                + " overridden.")
         Map<String, @Size(max = 63) @Pattern(UserMetadata.LABEL_VALUE) String> labels,
     @ValidationRule(value = UserMetadata.TEXT_RULE, message = UserMetadata.TEXT_MESSAGE)
         @ValidationRule(value = UserMetadata.KEYS_RULE, message = UserMetadata.KEYS_MESSAGE)
         @JsonPropertyDescription(
-            "Further annotations of the Service, up to 32 and 16384 characters, such as those that a cloud's load balancer"
-                + " reads.")
+            "Up to 32 additional annotations for the Service, such as cloud load balancer"
+                + " settings, with at most 16384 characters in total.")
         Map<String, @Size(max = 4096) String> annotations,
     @Size(max = 253)
         @Pattern(
             "^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$")
         @JsonPropertyDescription(
-            "Which load balancer takes care of the Service, the default one if absent. Cannot be"
-                + " changed while type is LoadBalancer.")
+            "Load balancer implementation. Requires type LoadBalancer, and cannot change"
+                + " while the Service has that type. Default: the cluster's default"
+                + " implementation.")
         String loadBalancerClass,
     @Size(max = 64)
         @JsonPropertyDescription(
-            "Networks from which the load balancer lets in clients, such as 203.0.113.0/24, up to 64;"
-                + " all if absent.")
+            "Up to 64 CIDR ranges from which the load balancer accepts clients, such as"
+                + " 203.0.113.0/24. Requires type LoadBalancer. Default: all sources.")
         List<@Size(max = 49) @Pattern("^[0-9a-fA-F.:]{2,45}/[0-9]{1,3}$") String>
             loadBalancerSourceRanges,
     @Min(1)
         @Max(65535)
         @JsonPropertyDescription(
-            "Port at every node, within the Kubernetes cluster's range (30000 to 32767 as a rule); any"
-                + " free one if absent.")
+            "Node port for NATS clients, within the cluster's node port range (usually"
+                + " 30000 to 32767). Requires type NodePort or LoadBalancer. Default: assigned by"
+                + " Kubernetes.")
         Integer nodePort,
     @JsonPropertyDescription(
-            "Whether traffic from outside may go over other nodes (Cluster, the default) or only to"
-                + " servers on the node where it arrives (Local), which keeps the client's address.")
+            "Whether external traffic is routed to any server (Cluster) or only to servers"
+                + " on the receiving node (Local). Local preserves the client IP address. Requires"
+                + " type NodePort or LoadBalancer. Default: Cluster.")
         TrafficPolicy externalTrafficPolicy,
     @Size(min = 1, max = 253)
         @Pattern("^([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?\\.)*[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$")
         @JsonPropertyDescription(
-            "Name or IPv4 address under which clients outside of Kubernetes reach the Service. It"
-                + " is added to url and servers of the token Secret, after the servers themselves. You"
-                + " see to its DNS entry.")
+            "DNS name or IPv4 address at which external clients reach the Service. It is"
+                + " appended to the url and servers keys of the token Secret. The operator does"
+                + " not create a DNS record. Default: none.")
         String externalHost,
     @Min(1)
         @Max(65535)
         @JsonPropertyDescription(
-            "Port that goes with externalHost; if absent, nodePort with type NodePort, else 4222.")
+            "Port published with externalHost. Default: nodePort if it is set and type is"
+                + " NodePort, otherwise 4222.")
         Integer externalPort,
     @Min(1)
         @Max(65535)
-        @JsonPropertyDescription("Like nodePort, for WebSocket clients. Needs websocket.enabled.")
+        @JsonPropertyDescription(
+            "Node port for WebSocket clients. Requires websocket.enabled and type NodePort"
+                + " or LoadBalancer. Default: assigned by Kubernetes.")
         Integer websocketNodePort,
     @Min(1)
         @Max(65535)
-        @JsonPropertyDescription("Like nodePort, for MQTT clients. Needs mqtt.enabled.")
+        @JsonPropertyDescription(
+            "Node port for MQTT clients. Requires mqtt.enabled and type NodePort or"
+                + " LoadBalancer. Default: assigned by Kubernetes.")
         Integer mqttNodePort,
     @Min(1)
         @Max(65535)
-        @JsonPropertyDescription("Like nodePort, for leaf nodes. Needs leafNodes.enabled.")
+        @JsonPropertyDescription(
+            "Node port for leaf nodes. Requires leafNodes.enabled and type NodePort or"
+                + " LoadBalancer. Default: assigned by Kubernetes.")
         Integer leafNodesNodePort,
     @JsonPropertyDescription(
-            "Whether the Service has addresses of one family (SingleStack, the default), of IPv4 and"
-                + " IPv6 where Kubernetes has both (PreferDualStack), or of both in any case"
-                + " (RequireDualStack).")
+            "Whether the Service uses one IP family (SingleStack), both IPv4 and IPv6 if"
+                + " available (PreferDualStack), or always both (RequireDualStack). Default:"
+                + " SingleStack.")
         IpFamilyPolicy ipFamilyPolicy) {
 
   /** In CEL: the ports of which no two may be alike, an absent one as a number that none can be. */

@@ -7,24 +7,26 @@ final class TemplateRules {
       "self.all(k, size(k) <= 253 && k.matches('^[-._a-zA-Z0-9]+$') && k != '.' &&"
           + " !k.startsWith('..'))";
   static final String KEYS_MESSAGE =
-      "a key must be one of a Secret: up to 253 letters, digits, '-', '_' and '.'";
+      "each key must be a valid Secret key: at most 253 letters, digits, '-', '_' and"
+          + " '.', not equal to '.' and not starting with '..'";
 
   static final String RESERVED_RULE =
       "self.all(k, !(k in ['type', 'provider', 'host', 'port', 'servers', 'url', 'uri', 'ca.crt',"
           + " 'token', 'next-token', 'previous-token']))";
   static final String RESERVED_MESSAGE =
-      "a key must be none of those that the Secret has anyway: type, provider, host, port, servers,"
-          + " url, uri, ca.crt, token, next-token and previous-token";
+      "the keys type, provider, host, port, servers, url, uri, ca.crt, token,"
+          + " next-token and previous-token are reserved Secret keys. Choose another key";
 
   static final String PLACEHOLDERS_RULE =
       "self.all(k, self[k].matches("
           + "'^([^{]|[{][^{]|[{][{](token|servers|url|host|port|ca)[}][}])*[{]?$'))";
   static final String PLACEHOLDERS_MESSAGE =
-      "a text may have {{token}}, {{servers}}, {{url}}, {{host}}, {{port}} and {{ca}}, and no other"
-          + " pair of opening braces";
+      "a template contains an unknown or unclosed placeholder. Use only {{token}},"
+          + " {{servers}}, {{url}}, {{host}}, {{port}} and {{ca}}";
 
   static final String TEXT_RULE = UserMetadata.TEXT_RULE;
-  static final String TEXT_MESSAGE = "all keys and texts together may have up to 16384 characters";
+  static final String TEXT_MESSAGE =
+      "template keys and values must not exceed 16384 characters in total";
 
   private TemplateRules() {}
 }

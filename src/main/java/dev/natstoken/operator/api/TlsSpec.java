@@ -17,20 +17,21 @@ public record TlsSpec(
         @Size(min = 1, max = 253)
         @Pattern("^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$")
         @JsonPropertyDescription(
-            "Name of a Secret in the namespace of this resource, in cert-manager's layout: tls.crt,"
-                + " tls.key and, unless a public authority signed it, ca.crt. Clients of every"
-                + " kind and leaf nodes then need TLS. The certificate must have the names that"
-                + " url of the token Secret names; a new one is taken up by a roll.")
+            "Name of a Secret in this namespace with tls.crt, tls.key and, for a private"
+                + " CA, ca.crt, as cert-manager creates it. All clients and leaf nodes must then"
+                + " use TLS. The certificate must cover the host names in the url key of the token"
+                + " Secret. Renewing it triggers a rolling update.")
         String secretName,
     @JsonPropertyDescription(
-            "Whether clients also need a certificate that ca.crt of the Secret has signed (verify),"
-                + " false by default. The token is needed all the same. The servers' own certificate"
-                + " must be fit for a client too: the operator logs in with it.")
+            "Requires a client certificate signed by ca.crt in addition to the token"
+                + " (verify). The server certificate must also be valid for client authentication,"
+                + " because the operator uses it to connect. Default: false.")
         Boolean verifyClients,
     @Nullable
         @JsonPropertyDescription(
-            "TLS between the servers; without it routes are not encrypted. To begin or end with it"
-                + " parts the servers in two groups while they roll.")
+            "TLS for the routes between servers. Enabling or disabling it partitions the"
+                + " NATS cluster until the rolling update completes. Default: routes are not"
+                + " encrypted.")
         Routes routes) {
 
   /** TLS between the servers. */
@@ -41,8 +42,9 @@ public record TlsSpec(
           @Size(min = 1, max = 253)
           @Pattern("^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$")
           @JsonPropertyDescription(
-              "Name of a Secret like that of spec.tls.secretName; it may be the same one. It needs"
-                  + " ca.crt, and its certificate must be fit for a server and a client.")
+              "Name of a Secret in this namespace with tls.crt, tls.key and ca.crt. Can be"
+                  + " the same as spec.tls.secretName. The certificate must be valid for both server"
+                  + " and client authentication.")
           String secretName) {}
 
   public boolean verifyClientsOrDefault() {

@@ -15,25 +15,24 @@ import io.fabric8.generator.annotation.Size;
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record TokenSpec(
     @JsonPropertyDescription(
-            "A Secret of yours that holds the token. The operator only reads it; clients still use"
-                + " the Secret named in status.token.secretName. Absent: the operator generates a"
-                + " token of 256 random bits.")
+            "Reads the token from a Secret that you manage. The operator does not modify"
+                + " that Secret, and clients still use the one in status.token.secretName."
+                + " Default: the operator generates a random 256-bit token.")
         ExistingSecret existingSecret,
     @Min(4)
         @Max(14)
         @JsonPropertyDescription(
-            "bcrypt cost of the hash in the servers' configuration, 4 to 14. The servers pay it at"
-                + " every login. 4 by default for a generated token, which no cost makes safer, and"
-                + " 10 for a token of your own.")
+            "The bcrypt cost of the token hash in the server configuration, from 4 to 14. A"
+                + " higher cost uses more server CPU for every login and does not make a generated"
+                + " token safer. Default: 4 for a generated token, 10 for a token that you supply.")
         Integer bcryptCost,
     @JsonPropertyDescription(
-            "Whether the token Secret goes with this resource (Delete, the default) or stays"
-                + " (Retain).")
+            "Whether the token Secret is deleted (Delete) or kept (Retain) when this"
+                + " resource is deleted. Default: Delete.")
         DeletionPolicy deletionPolicy,
     @Nullable
         @JsonPropertyDescription(
-            "What else the Secret for clients carries: labels and annotations for tools that look"
-                + " for them, and keys in the form in which an application reads them.")
+            "Additional labels, annotations and templated keys for the token Secret.")
         SecretSpec secret) {
 
   static final TokenSpec EMPTY = new TokenSpec(null, null, null, null);
@@ -54,7 +53,7 @@ public record TokenSpec(
           String name,
       @Size(min = 1, max = 253)
           @Pattern("^[-._a-zA-Z0-9]+$")
-          @JsonPropertyDescription("Key of that Secret that holds the token, token by default.")
+          @JsonPropertyDescription("Key in the Secret that contains the token. Default: token.")
           String key) {
 
     public String keyOrDefault() {

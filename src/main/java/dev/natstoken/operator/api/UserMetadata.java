@@ -18,8 +18,9 @@ final class UserMetadata {
           + " ['app.kubernetes.io/name', 'app.kubernetes.io/instance',"
           + " 'app.kubernetes.io/managed-by', 'controller-revision-hash']))";
   static final String KEYS_MESSAGE =
-      "a key must be a valid label or annotation key and none of the operator's own:"
-          + " app.kubernetes.io/name, instance and managed-by, and natstoken.dev/*";
+      "a key must be a valid label or annotation key and must not be reserved:"
+          + " app.kubernetes.io/name, app.kubernetes.io/instance,"
+          + " app.kubernetes.io/managed-by, controller-revision-hash, natstoken.dev/*";
 
   /** Characters of all annotations of one object together; Kubernetes itself takes 256 KiB. */
   static final int MOST_TEXT = 16384;
@@ -28,7 +29,8 @@ final class UserMetadata {
   static final String TEXT_RULE =
       "[self.map(k, size(k) + size(self[k]))].all(sizes, sizes.sum() <= " + MOST_TEXT + ")";
 
-  static final String TEXT_MESSAGE = "all annotations together may have up to 16384 characters";
+  static final String TEXT_MESSAGE =
+      "annotation keys and values must not exceed 16384 characters in total";
 
   private UserMetadata() {}
 }

@@ -14,24 +14,24 @@ import java.util.List;
 public record WebsocketSpec(
     @Required
         @JsonPropertyDescription(
-            "Whether the servers also listen for WebSocket clients, on port 8080: with TLS if tls is"
-                + " set, otherwise without, which is for an Ingress in front to add. They need the"
-                + " same token.")
+            "Accepts WebSocket clients on port 8080, with the same token. The listener uses"
+                + " TLS if spec.tls is set. Otherwise it is unencrypted, and an Ingress can"
+                + " terminate TLS.")
         Boolean enabled,
     @JsonPropertyDescription(
-            "Refuse browsers whose page comes from another host than the server (same_origin), false"
-                + " by default.")
+            "Rejects browser connections whose Origin header does not match the requested"
+                + " host (same_origin). Default: false.")
         Boolean sameOrigin,
     @Size(max = 32)
         @JsonPropertyDescription(
-            "Origins from which a browser's page may connect (allowed_origins), such as"
-                + " https://shop.example.com, up to 32; all if absent. Clients that send no origin"
-                + " are not asked.")
+            "Up to 32 origins from which browsers can connect (allowed_origins), such as"
+                + " https://shop.example.com. Does not apply to clients that send no Origin"
+                + " header. Default: all origins.")
         List<
                 @Size(max = 267)
                 @Pattern("^https?://[A-Za-z0-9]([-A-Za-z0-9.]{0,251}[A-Za-z0-9])?(:[0-9]{1,5})?$")
                 String>
             allowedOrigins,
     @JsonPropertyDescription(
-            "Compress messages where the client can (compression), false by default.")
+            "Compresses messages for clients that support it (compression). Default: false.")
         Boolean compression) {}

@@ -17,14 +17,14 @@ import java.util.List;
 public record WindowSpec(
     @Size(min = 1, max = 7)
         @JsonPropertyDescription(
-            "Days on which it opens, such as [Saturday, Sunday]. Every day if absent.")
+            "Days on which the window opens, such as [Saturday, Sunday]. Default: every" + " day.")
         List<Day> days,
     @Required
         @Size(min = 5, max = 5)
         @Pattern("^([01][0-9]|2[0-3]):[0-5][0-9]$")
         @JsonPropertyDescription(
-            "When it opens by the clocks of timeZone, such as 02:00. In the night in which summer time"
-                + " begins, a time that they skip comes as much later.")
+            "Time at which the window opens, as HH:MM in timeZone. A time that daylight"
+                + " saving time skips is moved forward by the length of the gap.")
         String start,
     @Required
         @Size(min = 2, max = 20)
@@ -35,10 +35,11 @@ public record WindowSpec(
                     + DurationText.COMPOUND
                     + "') || (duration(self) >= duration('1m') && duration(self) <="
                     + " duration('24h'))",
-            message = "rotation.window.duration must be 1m to 24h")
+            message = "rotation.window.duration must be between 1m and 24h")
         @JsonPropertyDescription(
-            "How long it stays open, such as 4h: 1m to 24h. A rotation that has begun goes on; where"
-                + " it should end within, too, let it be twice as long as overlap.")
+            "Length of the window, from 1m to 24h. A rotation in progress continues after"
+                + " the window closes. To leave it time to finish within the window, use at least"
+                + " twice rotation.overlap.")
         String duration,
     @Size(max = 32)
         @Pattern("^[A-Za-z][-+A-Za-z0-9_]*(/[-+A-Za-z0-9_]+){0,2}$")
@@ -47,11 +48,9 @@ public record WindowSpec(
                 "!self.matches('^[A-Za-z][-+A-Za-z0-9_]*(/[-+A-Za-z0-9_]+){0,2}$') ||"
                     + " (self != 'Local' && timestamp('2026-01-01T00:00:00Z').getHours(self) >= 0)",
             message =
-                "rotation.window.timeZone must be a name of the time zone database, such as"
-                    + " Europe/Berlin")
+                "rotation.window.timeZone must be an IANA time zone name, such as Europe/Berlin")
         @JsonPropertyDescription(
-            "Whose clocks start means, by its name in the time zone database, such as Europe/Berlin."
-                + " UTC by default.")
+            "IANA time zone of the window, such as Europe/Berlin. Default: UTC.")
         String timeZone) {
 
   /** The days, by the names that {@link java.time.DayOfWeek} has in capitals. */

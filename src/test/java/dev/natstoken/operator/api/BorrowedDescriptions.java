@@ -11,64 +11,78 @@ final class BorrowedDescriptions {
 
   private static final Map<String, String> WORDS =
       Map.ofEntries(
-          Map.entry("spec", "What you want; every field is optional."),
-          Map.entry("status", "What the operator saw and proved. Names no token and no hash."),
-          Map.entry("ipBlock", "A range of addresses."),
-          Map.entry("cidr", "The range, such as 10.0.0.0/8 or fd00::/8."),
-          Map.entry("except", "Ranges within it that are left out."),
+          Map.entry(
+              "spec", "Desired state of the NATS servers and their token. An empty spec is valid."),
+          Map.entry(
+              "status", "Observed state, reported by the operator. Contains no token or hash."),
+          Map.entry(
+              "ipBlock", "Selects a range of IP addresses. Cannot be combined with selectors."),
+          Map.entry("cidr", "IP range in CIDR notation, such as 10.0.0.0/8 or fd00::/8."),
+          Map.entry("except", "CIDR ranges to exclude from cidr."),
           Map.entry(
               "namespaceSelector",
-              "Selects namespaces by their labels; an empty one selects all. Beside a selector of"
-                  + " pods, the pods in these namespaces."),
-          Map.entry("podSelector", "Selects pods by their labels; an empty one selects all."),
-          Map.entry("labelSelector", "Selects pods by their labels."),
-          Map.entry("matchLabels", "Labels that it must have, each with this value."),
-          Map.entry("matchExpressions", "Requirements on labels; all must hold."),
-          Map.entry("matchFields", "Requirements on fields of nodes; all must hold."),
-          Map.entry("key", "The label, field or taint that it is about."),
-          Map.entry("operator", "How the key relates to what stands beside it."),
-          Map.entry("values", "The values to compare with; none for Exists and DoesNotExist."),
-          Map.entry("value", "The value of the taint; none with Exists."),
-          Map.entry("effect", "The effect of the taint; each, if absent."),
+              "Selects namespaces by label. An empty selector matches all namespaces. An"
+                  + " accompanying pod selector applies within the selected namespaces."),
+          Map.entry("podSelector", "Selects pods by label. An empty selector matches all pods."),
+          Map.entry("labelSelector", "Selects the pods that this rule considers, by label."),
+          Map.entry("matchLabels", "Labels that a selected object must all have."),
+          Map.entry("matchExpressions", "Label requirements, all of which must be met."),
+          Map.entry("matchFields", "Node field requirements, all of which must be met."),
+          Map.entry("key", "Key of the label, field or taint to match."),
+          Map.entry("operator", "Comparison to apply to the key and its value."),
+          Map.entry("values", "Values to compare with. Omit for Exists and DoesNotExist."),
+          Map.entry("value", "Taint value to match. Omit for the Exists operator."),
+          Map.entry("effect", "Taint effect to match. Default: all effects."),
           Map.entry(
               "tolerationSeconds",
-              "How many seconds a NoExecute taint is tolerated; for ever, if absent."),
-          Map.entry("nodeAffinity", "Which nodes the pods go to."),
-          Map.entry("podAffinity", "Beside which pods they go."),
-          Map.entry("podAntiAffinity", "Beside which pods they do not go."),
+              "Seconds until a NoExecute taint evicts the pod. Default: no eviction."),
+          Map.entry("nodeAffinity", "Rules that select the nodes for the server pods."),
+          Map.entry("podAffinity", "Rules that place the server pods near other pods."),
+          Map.entry("podAntiAffinity", "Rules that keep the server pods away from other pods."),
           Map.entry(
               "requiredDuringSchedulingIgnoredDuringExecution",
-              "What must hold when a pod is scheduled."),
+              "Rules that must be met to schedule a pod. Running pods are unaffected."),
           Map.entry(
               "preferredDuringSchedulingIgnoredDuringExecution",
-              "What the scheduler tries to meet, by weight."),
-          Map.entry("nodeSelectorTerms", "Kinds of nodes; one of these terms must hold."),
-          Map.entry("preference", "The kind of nodes that is preferred."),
-          Map.entry("podAffinityTerm", "The pods in question, and what counts as beside them."),
-          Map.entry("weight", "How much it counts, from 1 to 100."),
-          Map.entry("namespaces", "Namespaces of the pods in question; this one, if absent."),
+              "Weighted rules that the scheduler meets if possible."),
+          Map.entry("nodeSelectorTerms", "Node selector terms, at least one of which must match."),
+          Map.entry("preference", "Selects the preferred nodes."),
+          Map.entry("podAffinityTerm", "The pods and topology that this preference applies to."),
+          Map.entry("weight", "Relative weight of this preference, from 1 to 100."),
           Map.entry(
-              "topologyKey",
-              "Label of nodes: those with the same value of it are one place, such as a zone."),
+              "namespaces",
+              "Namespaces in which to match pods. Default: this namespace, unless"
+                  + " namespaceSelector is set."),
+          Map.entry(
+              "topologyKey", "Node label whose values define the topology domains, such as zones."),
           Map.entry(
               "matchLabelKeys",
-              "Labels of the new pod whose values the pods in question must share."),
+              "Label keys whose values must be equal on the new pod and matched pods."),
           Map.entry(
               "mismatchLabelKeys",
-              "Labels of the new pod whose values the pods in question must not share."),
-          Map.entry("maxSkew", "By how many pods two places may differ."),
-          Map.entry("minDomains", "How many places there should be at least."),
+              "Label keys whose values must differ between the new pod and matched pods."),
+          Map.entry(
+              "maxSkew", "Maximum difference in pod count between topology domains; at least 1."),
+          Map.entry(
+              "minDomains", "Minimum number of topology domains to spread across. Default: 1."),
           Map.entry(
               "whenUnsatisfiable",
-              "Whether a pod waits (DoNotSchedule) or goes elsewhere (ScheduleAnyway)."),
+              "Whether a pod that would violate the constraint stays Pending (DoNotSchedule)"
+                  + " or is scheduled (ScheduleAnyway)."),
           Map.entry(
-              "nodeAffinityPolicy", "Whether places count that nodeAffinity leaves out (Ignore)."),
-          Map.entry("nodeTaintsPolicy", "Whether places count whose taints keep it out (Ignore)."),
-          Map.entry("type", "What the condition is about, such as Ready."),
-          Map.entry("reason", "Why, in one word for programs."),
-          Map.entry("message", "Why, in a sentence for people."),
-          Map.entry("lastTransitionTime", "Since when it has been so (UTC, RFC 3339)."),
-          Map.entry("observedGeneration", "The metadata.generation that it speaks of."));
+              "nodeAffinityPolicy",
+              "Whether the skew calculation excludes (Honor) or includes (Ignore) nodes that"
+                  + " do not match the pod's node affinity or selector. Default: Honor."),
+          Map.entry(
+              "nodeTaintsPolicy",
+              "Whether the skew calculation excludes (Honor) or includes (Ignore) nodes with"
+                  + " taints that the pod does not tolerate. Default: Ignore."),
+          Map.entry("type", "Condition type, such as Ready."),
+          Map.entry("reason", "Machine-readable cause of the condition's status."),
+          Map.entry("message", "Human-readable explanation of the condition."),
+          Map.entry("lastTransitionTime", "Time of the last status change (UTC, RFC 3339)."),
+          Map.entry(
+              "observedGeneration", "The metadata.generation that this condition describes."));
 
   private static final String CONDITION_STATUS = "True, False or Unknown.";
 

@@ -33,10 +33,10 @@ public final class GeneratedCrd {
   private static final Map<Class<?>, String> DESCRIPTIONS =
       Map.of(
           NatsTokenAuth.class,
-          "A set of NATS servers that lets in the holders of one token and nobody else.",
+          "Deploys NATS servers with token authentication and rotates their token.",
           NatsTokenAccess.class,
-          "The wish of a namespace for the token of a NatsTokenAuth, mostly of another one: a Secret"
-              + " with the same content, for as long as the owner allows it.");
+          "Copies the token of a NatsTokenAuth into a Secret in this namespace, for as"
+              + " long as the NatsTokenAuth allows it.");
 
   private static final Pattern BOUND = Pattern.compile("(?m)^( +(?:minimum|maximum): )(\\S+)$");
 
@@ -102,11 +102,11 @@ public final class GeneratedCrd {
         schema
             .getProperties()
             .get("spec")
-            .setDescription("The token that you want, and the Secret that is to hold it.");
+            .setDescription("The source NatsTokenAuth and the Secret to create.");
         schema
             .getProperties()
             .get("status")
-            .setDescription("What became of the wish. Names no token and no hash.");
+            .setDescription("Observed state of the copied Secret. Contains no token or hash.");
       }
       BorrowedDescriptions.complete(schema);
       schema.getProperties().put("metadata", metadataWithName());

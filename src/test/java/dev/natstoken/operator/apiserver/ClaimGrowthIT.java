@@ -56,7 +56,7 @@ class ClaimGrowthIT {
       assertThat(template(namespace)).as("servers before the claim has grown").isEqualTo(template);
       assertThatThrownBy(() -> namespace.apply(size("1Gi")))
           .hasMessageContaining(
-              "spec.jetstream.fileStore.pvc.size cannot be less than the claims have by now");
+              "spec.jetstream.fileStore.pvc.size cannot be less than status.claimSize");
 
       setCapacity(namespace, "2Gi");
       namespace.awaitUntil(

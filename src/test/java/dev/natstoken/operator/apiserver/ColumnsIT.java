@@ -51,11 +51,12 @@ class ColumnsIT {
   void everyFieldIsExplained() {
     try (TestNamespace namespace = new TestNamespace()) {
       Kubectl kubectl = ApiServer.get().kubectl(namespace.name());
-      assertThat(kubectl.run("explain", "nta").done()).contains("one token and nobody else");
+      assertThat(kubectl.run("explain", "nta").done())
+          .contains("NATS servers with token authentication");
       assertThat(kubectl.run("explain", "nta.status.servers").done()).contains("such as 3/3");
       assertThat(kubectl.run("explain", "nta.spec", "--recursive").done()).contains("topologyKey");
       assertThat(kubectl.run("explain", "nta.spec.networkPolicy.clients").done())
-          .contains("A range of addresses");
+          .contains("Selects a range of IP addresses");
     }
   }
 }

@@ -31,6 +31,10 @@ class DocumentationIT {
   private static final Pattern KIND = Pattern.compile("kind: NatsToken(Auth|Access)\n");
   private static final KubernetesClient CLIENT = ApiServer.get().client();
 
+  /** Completes an example that shows only the spec. */
+  private static final String HEADER =
+      "apiVersion: natstoken.dev/v1alpha1\nkind: NatsTokenAuth\nmetadata: {name: orders}\n";
+
   @BeforeAll
   static void createNamespace() {
     CLIENT
@@ -49,7 +53,9 @@ class DocumentationIT {
   }
 
   private static Stream<String> resources(Path file) {
-    return ShownYaml.documents(file).filter(text -> KIND.matcher(text).find());
+    return ShownYaml.documents(file)
+        .map(text -> text.startsWith("spec:\n") ? HEADER + text : text)
+        .filter(text -> KIND.matcher(text).find());
   }
 
   @ParameterizedTest

@@ -112,15 +112,15 @@ class JetStreamIT {
       Map<String, Object> stored =
           parse("{replicas: 3, jetstream: {fileStore: {pvc: {size: 1Gi}}}}");
       namespace.apply(stored);
-      assertRefused(namespace, "{replicas: 3}", "spec.jetstream cannot be added to or taken from");
+      assertRefused(namespace, "{replicas: 3}", "spec.jetstream cannot be added or removed");
       assertRefused(
           namespace,
           "{replicas: 3, jetstream: {memoryStore: {maxSize: 1Gi}}}",
-          "spec.jetstream.fileStore cannot be added to or taken from");
+          "spec.jetstream.fileStore cannot be added or removed");
       assertRefused(
           namespace,
           "{replicas: 2, jetstream: {fileStore: {pvc: {size: 1Gi}}}}",
-          "spec.replicas cannot be lowered with spec.jetstream");
+          "spec.replicas cannot be decreased with spec.jetstream");
       assertRefused(
           namespace,
           "{replicas: 3, jetstream: {fileStore: {pvc: {size: 1Gi, storageClassName: fast}}}}",
@@ -131,15 +131,15 @@ class JetStreamIT {
           "jetstream.domain cannot change");
       namespace.apply(parse("{replicas: 5, jetstream: {fileStore: {pvc: {size: 1Gi}}}}"));
       assertThatThrownBy(() -> namespace.resource().scale(3))
-          .hasMessageContaining("spec.replicas cannot be lowered with spec.jetstream");
+          .hasMessageContaining("spec.replicas cannot be decreased with spec.jetstream");
     }
     try (TestNamespace namespace = new TestNamespace()) {
       namespace.apply(parse("{jetstream: {memoryStore: {maxSize: 1Gi}}}"));
       assertRefused(
           namespace,
           "{replicas: 3, jetstream: {memoryStore: {maxSize: 1Gi}}}",
-          "spec.replicas cannot go from 1 to more with spec.jetstream");
-      assertRefused(namespace, "{}", "spec.jetstream cannot be added to or taken from");
+          "spec.replicas cannot be increased from 1 with spec.jetstream");
+      assertRefused(namespace, "{}", "spec.jetstream cannot be added or removed");
       namespace.apply(parse("{jetstream: {memoryStore: {maxSize: 512Mi}}}"));
     }
     try (TestNamespace namespace = new TestNamespace()) {
@@ -147,7 +147,7 @@ class JetStreamIT {
       assertRefused(
           namespace,
           "{jetstream: {memoryStore: {maxSize: 1Gi}}}",
-          "spec.jetstream cannot be added to or taken from");
+          "spec.jetstream cannot be added or removed");
     }
   }
 
@@ -161,7 +161,7 @@ class JetStreamIT {
       assertRefused(
           namespace,
           "{replicas: 3, mqtt: {enabled: true, streamReplicas: 4}, " + STORES + "}",
-          "spec.mqtt.streamReplicas must not be more than spec.replicas");
+          "spec.mqtt.streamReplicas must not exceed spec.replicas");
       namespace.apply(
           parse("{replicas: 3, mqtt: {enabled: false, streamReplicas: 4}, " + STORES + "}"));
       namespace.apply(parse("{replicas: 3, " + STORES + "}"));
@@ -170,7 +170,7 @@ class JetStreamIT {
       namespace.apply(parse("{}"));
       namespace.apply(parse("{mqtt: {enabled: false}}"));
       assertRefused(
-          namespace, "{mqtt: {enabled: true}}", "spec.mqtt needs spec.jetstream.fileStore");
+          namespace, "{mqtt: {enabled: true}}", "spec.mqtt requires spec.jetstream.fileStore");
     }
   }
 

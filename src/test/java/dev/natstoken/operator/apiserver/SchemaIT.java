@@ -120,7 +120,7 @@ class SchemaIT {
                         Map.of("start", "02:00", "duration", "4h", "timeZone", "Europe/Berln")))))
         .isInstanceOf(KubernetesClientException.class)
         .hasMessageContaining("unknown time zone Europe/Berln")
-        .hasMessageContaining("must be a name of the time zone database, such as Europe/Berlin");
+        .hasMessageContaining("must be an IANA time zone name, such as Europe/Berlin");
   }
 
   /** The API server itself puts null where the last field of an object was taken out. */

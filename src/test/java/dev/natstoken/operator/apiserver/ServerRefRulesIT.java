@@ -42,7 +42,7 @@ class ServerRefRulesIT {
     Map<String, Object> every = Specs.everyFieldAsWritten();
     assertRefused(
         Map.of("serverRef", SERVERS, field, every.get(field)),
-        "spec.serverRef names servers that somebody else runs");
+        "spec.serverRef cannot be combined with server settings");
   }
 
   @Test
