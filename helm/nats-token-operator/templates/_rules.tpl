@@ -1,4 +1,7 @@
-{{/* What the operator may do where it watches; docs/reference/rbac.md gives each rule its reason. */}}
+{{/*
+Permissions in watched namespaces; docs/reference/rbac.md explains each rule.
+Every kind that the operator owns needs delete: OpenShift requires it to change an object's owners.
+*/}}
 {{- define "nats-token-operator.rules" -}}
 - apiGroups: [natstoken.dev]
   resources: [natstokenauths]
@@ -23,7 +26,7 @@
   verbs: [get{{ if .Values.watchAnyNamespace }}, list, watch{{ end }}]
 - apiGroups: [""]
   resources: [services]
-  verbs: [get, list, watch, create, patch]
+  verbs: [get, list, watch, create, patch, delete]
 - apiGroups: [""]
   resources: [configmaps]
   verbs: [get, list, watch, create, patch, delete]
@@ -35,7 +38,7 @@
   verbs: [get, list, watch, patch]
 - apiGroups: [policy]
   resources: [poddisruptionbudgets]
-  verbs: [get, list, watch, create, patch]
+  verbs: [get, list, watch, create, patch, delete]
 - apiGroups: [networking.k8s.io]
   resources: [networkpolicies]
   verbs: [get, list, watch, create, patch, delete]

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.natstoken.operator.AsUser;
+import dev.natstoken.operator.api.LargestResource;
 import dev.natstoken.operator.apiserver.ApiServer;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
@@ -175,6 +176,17 @@ class AdmissionPolicyIT {
       assertThat(refusal(user, WATCHED, "orders", pullSecrets(oneForbidden)))
           .contains("spec.image.pullSecrets references Secret forbidden:");
     }
+  }
+
+  @Test
+  void acceptsTheLargestResource() {
+    GenericKubernetesResource created = ADMIN.resource(LargestResource.auth(WATCHED)).create();
+    // An update costs the most: each new reference is also compared with the previous ones.
+    List<Map<String, String>> secrets = created.get("spec", "image", "pullSecrets");
+    secrets.forEach(secret -> secret.put("name", "b" + secret.get("name").substring(1)));
+    List<String> namespaces = created.get("spec", "allowedNamespaces", "names");
+    namespaces.set(namespaces.size() - 1, OTHER);
+    assertThat(ADMIN.resource(created).update().getMetadata().getGeneration()).isEqualTo(2);
   }
 
   private static Map<String, ?> pullSecrets(List<String> names) {

@@ -2,6 +2,7 @@ package dev.natstoken.operator.chart;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.natstoken.operator.apiserver.ApiServer;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -21,7 +22,7 @@ final class Chart {
 
   /** Whether the Kubernetes version under test serves ValidatingAdmissionPolicy v1. */
   static boolean supportsAdmissionPolicy() {
-    return !System.getProperty("kubernetes.version", "").startsWith("1.29.");
+    return ApiServer.minorVersion() >= 30;
   }
 
   static List<String> valuesLines() {

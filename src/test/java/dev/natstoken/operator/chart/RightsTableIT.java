@@ -25,17 +25,18 @@ class RightsTableIT {
   /** A row: the group if there is one, the resource, and the verbs. */
   private static final Pattern ROW =
       Pattern.compile(
-          "^\\| (?:`(?<group>[^`]+)` )?`(?<resource>[^`]+)`(?<own>, only the operator's own)?"
+          "^\\| (?:`(?<group>[^`]+)` )?`(?<resource>[^`]+)`(?<own>, by name)?"
               + " \\| (?<verbs>[a-z, ]+) \\|");
 
   @Test
   void theTableOfWatchedNamespacesIsWhatTheRoleGrants() {
-    assertThat(documented("Where it watches")).isEqualTo(granted("tokens-nats-token-operator"));
+    assertThat(documented("Permissions in watched namespaces"))
+        .isEqualTo(granted("tokens-nats-token-operator"));
   }
 
   @Test
   void theTableOfTheOwnNamespaceIsWhatTheRoleForTheLeaseGrants() {
-    assertThat(documented("In its own namespace")).isEqualTo(granted("-lease"));
+    assertThat(documented("Permissions in the operator namespace")).isEqualTo(granted("-lease"));
   }
 
   @Test
@@ -49,7 +50,7 @@ class RightsTableIT {
   @Test
   void aClusterRoleGrantsWhatTheRolesGrantAndTheWatchOfNamespaces() {
     Set<String> wanted = granted("tokens-nats-token-operator");
-    wanted.addAll(documented("Where it watches all namespaces"));
+    wanted.addAll(documented("Additional permissions for all namespaces"));
     assertThat(rights("ClusterRole", "tokens-nats-token-operator", "all-namespaces"))
         .isEqualTo(wanted);
   }

@@ -32,6 +32,8 @@ record OperatorRights(List<JsonNode> requests) {
   /** What others ask for in the operator's name; docs/reference/rbac.md says who. */
   private static final Set<String> NEVER_USED =
       Set.of(
+          "delete services",
+          "delete policy poddisruptionbudgets",
           "update natstoken.dev natstokenauths/finalizers",
           "update coordination.k8s.io leases (own)");
 
