@@ -278,10 +278,11 @@ public enum Reason {
           + " system:serviceaccount:nats:nats-token-operator -n shop` with the [required"
           + " permissions](reference/rbac.md)."),
   AuthenticationDisabled(
-      "A server accepts clients without a valid token.",
+      "A server accepts clients without a valid token, or the spec enables leaf nodes on"
+          + " nats-server 2.11, which does not authenticate them.",
       "Treat this as a security incident. Delete the pod to restore the generated"
           + " configuration, then investigate the change. In attach mode, remove the"
-          + " conflicting authentication setting.",
+          + " conflicting authentication setting. For leaf nodes, upgrade nats-server.",
       "Save the output of `kubectl -n shop get pod POD -o yaml` and the pod's log"
           + " before you delete the pod.",
       stalled().and(VERIFIED_FALSE, "A server accepts clients without a valid token."));

@@ -10,6 +10,7 @@ import dev.natstoken.operator.nats.token.Token;
 import dev.natstoken.operator.observed.Certificates;
 import dev.natstoken.operator.observed.Configurations;
 import dev.natstoken.operator.observed.Expectation;
+import dev.natstoken.operator.observed.LeafNodeSupport;
 import dev.natstoken.operator.observed.OwnTls;
 import dev.natstoken.operator.observed.ReachedBefore;
 import dev.natstoken.operator.observed.Rollout;
@@ -71,6 +72,7 @@ final class OwnServersLook {
   }
 
   Given read(Reconciliation about) {
+    LeafNodeSupport.requireAuthentication(about.spec(), about.owner().names().statefulSet());
     BroughtSecrets brought = new BroughtSecrets(about.resource(), watches.existingSecrets());
     Optional<Token> token = brought.token();
     Certificates certificates = brought.certificates(about.owner(), about.now());

@@ -74,7 +74,7 @@ class ListenersIT {
   }
 
   @ParameterizedTest
-  @MethodSource("programs")
+  @MethodSource("dev.natstoken.operator.nats.RunningServer#programsForLeafNodes")
   void aLeafNodeNeedsTheToken(Path program) throws Exception {
     try (var hub = RunningServer.start(program, folder.resolve("hub"), texts)) {
       assertThat(leafs(hub)).isZero();

@@ -56,6 +56,11 @@ public final class RunningServer implements AutoCloseable {
     return programs;
   }
 
+  /** The tested servers on which the operator allows the leaf node listener. */
+  static List<Path> programsForLeafNodes() {
+    return programs().stream().filter(p -> !p.getFileName().toString().contains("-2.11.")).toList();
+  }
+
   static RunningServer start(Path program, Path folder, GoldenConfigs.Texts texts) {
     return start(program, folder, texts.natsConf(), texts.routesConf());
   }

@@ -140,7 +140,7 @@ class TlsIT {
   }
 
   @ParameterizedTest
-  @MethodSource("programs")
+  @MethodSource("dev.natstoken.operator.nats.RunningServer#programsForLeafNodes")
   void aLeafNodeJoinsOverTlsWithTheTokenAlone(Path program) throws Exception {
     TestCertificate certificate = TlsServers.AUTHORITY.issue("localhost");
     int port = FreePorts.next();
