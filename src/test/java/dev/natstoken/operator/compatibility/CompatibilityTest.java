@@ -124,6 +124,7 @@ class CompatibilityTest {
         if (name.matches("dev\\.natstoken\\.operator\\.(api\\..*|OperatorMain)")
             && model.flags().has(AccessFlag.PUBLIC)) {
           addMembers(loader.loadClass(name));
+          addDefaults(loader.loadClass(name));
         }
       }
     }
@@ -155,6 +156,22 @@ class CompatibilityTest {
         entries.put(
             name + shorten(field.toGenericString().replace(type.getName() + ".", "")),
             constant ? String.valueOf(field.get(null)) : "");
+      }
+    }
+  }
+
+  /** The CRDs declare no defaults: the operator takes them from these methods. */
+  private void addDefaults(Class<?> type) throws ReflectiveOperationException {
+    for (var method : type.getMethods()) {
+      if (type.isRecord()
+          && method.getName().endsWith("OrDefault")
+          && method.getParameterCount() == 0
+          && !method.getReturnType().isRecord()) {
+        var constructor = type.getConstructors()[0];
+        Object unset = constructor.newInstance(new Object[constructor.getParameterCount()]);
+        entries.put(
+            shorten(type.getName()) + ": result of " + method.getName(),
+            String.valueOf(method.invoke(unset)));
       }
     }
   }
