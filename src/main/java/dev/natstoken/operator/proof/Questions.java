@@ -40,7 +40,7 @@ import java.util.function.Supplier;
 final class Questions<Q, A> {
 
   static final int AT_ONCE = 8;
-  static final Duration PATIENCE = Duration.ofSeconds(3);
+  private static final Duration PATIENCE = Duration.ofSeconds(3);
 
   /** What fails sooner costs nothing to ask again. */
   private static final Duration LONG = Duration.ofMillis(500);
@@ -48,6 +48,7 @@ final class Questions<Q, A> {
   private static final Duration FIRST_PAUSE = Duration.ofSeconds(2);
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
 
+  private final Duration timeout;
   private final Clock clock;
   private final Executor executor;
   private final Predicate<A> tells;
@@ -65,6 +66,11 @@ final class Questions<Q, A> {
    * @param tells whether an answer is one; another means that the server gave none
    */
   Questions(Clock clock, Executor executor, Predicate<A> tells) {
+    this(clock, executor, tells, PATIENCE);
+  }
+
+  Questions(Clock clock, Executor executor, Predicate<A> tells, Duration timeout) {
+    this.timeout = timeout;
     this.clock = clock;
     this.executor = executor;
     this.tells = tells;
@@ -85,7 +91,7 @@ final class Questions<Q, A> {
       executor.execute(() -> work(queue, over));
     }
     boolean doubtful = about.stream().allMatch(q -> failures.get(q).isPresent());
-    await(answers, doubtful ? LONG : PATIENCE);
+    await(answers, doubtful ? LONG : timeout);
     over.set(true);
     drop(queue);
     List<Optional<A>> given = new ArrayList<>();

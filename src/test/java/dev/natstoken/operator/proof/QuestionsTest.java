@@ -2,7 +2,6 @@ package dev.natstoken.operator.proof;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.natstoken.operator.TakesLong;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,20 +24,30 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-@TakesLong
 class QuestionsTest {
 
   private static final String NONE = "no answer";
+  private static final Duration SHORT = Duration.ofMillis(100);
 
   private final Hand clock = new Hand();
   private final AtomicInteger asked = new AtomicInteger();
   private final CountDownLatch end = new CountDownLatch(1);
 
-  /** Tests in which nothing hangs replace this with a direct executor, which cannot time out. */
-  private Executor executor = Thread::startVirtualThread;
+  /** A call that waits for this timeout fails the test. */
+  private Questions<String, String> questions = withTimeout(Duration.ofHours(1));
 
-  private final Questions<String, String> questions =
-      new Questions<>(clock, q -> executor.execute(q), a -> !a.equals(NONE));
+  /** Each worker has taken a question before the next starts and before the timeout begins. */
+  private Questions<String, String> withTimeout(Duration timeout) {
+    Executor executor =
+        work -> {
+          int before = asked.get();
+          Thread worker = Thread.startVirtualThread(work);
+          Awaitility.await()
+              .pollInterval(Duration.ofMillis(1))
+              .until(() -> asked.get() > before || !worker.isAlive());
+        };
+    return new Questions<>(clock, executor, a -> !a.equals(NONE), timeout);
+  }
 
   @AfterEach
   void letAllEnd() {
@@ -56,10 +65,10 @@ class QuestionsTest {
 
   @Test
   void aPassWaitsSoLongAndFindsTheAnswerTheNextTime() {
-
+    questions = withTimeout(SHORT);
     Instant begin = Instant.now();
     assertThat(ask("server", this::late)).isEmpty();
-    assertThat(Duration.between(begin, Instant.now())).isGreaterThanOrEqualTo(Questions.PATIENCE);
+    assertThat(Duration.between(begin, Instant.now())).isGreaterThanOrEqualTo(SHORT);
     end.countDown();
     Awaitility.await().until(() -> ask("server", this::late).isPresent());
     assertThat(asked).as("asked once, while it was on its way").hasValueLessThanOrEqualTo(2);
@@ -67,6 +76,7 @@ class QuestionsTest {
 
   @Test
   void ofManyThatHangOnlySomeAreAskedAndTheOthersNotAfterwards() {
+    questions = withTimeout(SHORT);
     List<String> about = IntStream.range(0, 64).mapToObj(i -> "server-" + i).toList();
     assertThat(questions.ask(about, Collections.nCopies(64, this::late)))
         .containsOnly(Optional.empty());
@@ -79,7 +89,6 @@ class QuestionsTest {
 
   @Test
   void whatTookLongAndBroughtNothingIsNotAskedAgainForAWhileThatGrows() {
-    executor = Runnable::run;
     for (Duration pause :
         List.of(
             Duration.ofSeconds(2),
@@ -117,15 +126,33 @@ class QuestionsTest {
   }
 
   @Test
+  void hangingProbeDoesNotBlockTheNextOne() {
+    Supplier<String> second =
+        () -> {
+          end.countDown();
+          return "fine";
+        };
+    assertThat(questions.ask(List.of("first", "second"), List.of(this::late, second)))
+        .containsExactly(Optional.of("late"), Optional.of("fine"));
+  }
+
+  @Test
+  void hangingProbesOfOtherResourcesDoNotBlockAProbe() {
+    int hanging = 2 * Questions.AT_ONCE;
+    IntStream.range(0, hanging)
+        .forEach(i -> Thread.startVirtualThread(() -> ask("hanging-" + i, this::late)));
+    Awaitility.await().until(() -> asked.get() == hanging);
+    assertThat(ask("healthy", () -> "fine")).contains("fine");
+  }
+
+  @Test
   void whatFailsAtOnceIsAskedAtOnceAgain() {
-    executor = Runnable::run;
     assertThat(ask("server", () -> NONE)).contains(NONE);
     assertThat(ask("server", () -> "fine")).contains("fine");
   }
 
   @Test
   void aQuestionThatBreaksIsNoAnswer() {
-    executor = Runnable::run;
     assertThat(
             ask(
                 "server",
