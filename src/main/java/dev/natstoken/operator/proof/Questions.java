@@ -87,7 +87,8 @@ final class Questions<Q, A> {
       answers.add(begun(about.get(i), asks.get(i), queue));
     }
     AtomicBoolean over = new AtomicBoolean();
-    for (int i = 0; i < Math.min(AT_ONCE, queue.size()); i++) {
+    int workers = Math.min(AT_ONCE, queue.size());
+    for (int i = 0; i < workers; i++) {
       executor.execute(() -> work(queue, over));
     }
     boolean doubtful = about.stream().allMatch(q -> failures.get(q).isPresent());
@@ -117,7 +118,9 @@ final class Questions<Q, A> {
   }
 
   private void work(Queue<Question<Q, A>> queue, AtomicBoolean over) {
-    for (var next = queue.poll(); next != null && !over.get(); next = queue.poll()) {
+    // A question that is taken from the queue must run, or later calls would wait for it forever.
+    Question<Q, A> next;
+    while (!over.get() && (next = queue.poll()) != null) {
       put(next);
     }
     drop(queue);
