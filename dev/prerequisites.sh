@@ -15,7 +15,7 @@ describe_prerequisite() {
     root) title='root on Linux, for the local cluster (use sudo)' debian='' ;;
     jdk) title="JDK $JDK or later (set JAVA_HOME)" debian=openjdk-$JDK-jdk-headless conda=openjdk=$JDK ;;
     mvn) title=Maven debian=maven conda=maven=3 ;;
-    # Go 1.21 and later download the toolchain that go.mod asks for.
+    # From version 1.21, Go downloads the toolchain that go.mod asks for.
     go) title='Go 1.26' oldest=1.21 debian=golang-go conda=go-nocgo=1.26 ;;
     gcc) debian='gcc libc6-dev' ;;
     python) title='Python 3.11 or later, with venv' oldest=3.11 debian=python3-venv ;;
