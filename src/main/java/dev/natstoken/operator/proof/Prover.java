@@ -212,9 +212,8 @@ public final class Prover {
   private static Proof joining(Server server, int routes, int peers) {
     return new Proof.Joining(
         server.says(
-            "has routes to %d of %d other servers. If this persists, check its log, DNS"
-                + " and the".formatted(routes, peers)
-                + " network policies for port "
+            "has routes to %d of %d other servers.".formatted(routes, peers)
+                + " If this persists, check its log, DNS and the network policies for port "
                 + NatsPorts.ROUTES));
   }
 

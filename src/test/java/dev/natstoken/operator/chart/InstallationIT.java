@@ -41,15 +41,6 @@ class InstallationIT {
 
   private static final String NAME = "nats-token-operator";
   private static final String VERSION = "0.0.1";
-  private static final String KUBECONFIG =
-      """
-      apiVersion: v1
-      kind: Config
-      current-context: test
-      contexts: [{name: test, context: {cluster: test, user: test}}]
-      clusters: [{name: test, cluster: {server: "%s", insecure-skip-tls-verify: true}}]
-      users: [{name: test, user: {token: "%s"}}]
-      """;
 
   @TempDir static Path release;
   private static RestorableApiServer server;
@@ -62,7 +53,15 @@ class InstallationIT {
     client = new KubernetesClientBuilder().withConfig(server.config()).build();
     Files.writeString(
         release.resolve("kubeconfig"),
-        KUBECONFIG.formatted(server.config().getMasterUrl(), server.config().getOauthToken()));
+        """
+        apiVersion: v1
+        kind: Config
+        current-context: test
+        contexts: [{name: test, context: {cluster: test, user: test}}]
+        clusters: [{name: test, cluster: {server: "%s", insecure-skip-tls-verify: true}}]
+        users: [{name: test, user: {token: "%s"}}]
+        """
+            .formatted(server.config().getMasterUrl(), server.config().getOauthToken()));
   }
 
   @AfterAll
