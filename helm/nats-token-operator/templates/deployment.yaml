@@ -142,7 +142,8 @@ spec:
               path: /livez
               port: probes
             periodSeconds: 1
-            failureThreshold: 60
+            timeoutSeconds: 5
+            failureThreshold: 180
           livenessProbe:
             httpGet:
               path: /livez

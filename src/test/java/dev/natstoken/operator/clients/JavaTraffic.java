@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.Security;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.time.Duration;
@@ -96,6 +97,8 @@ final class JavaTraffic {
   }
 
   private static void logins(Path folder, String name) throws Exception {
+    // One failed DNS lookup would otherwise fail every login at that server for 10 seconds.
+    Security.setProperty("networkaddress.cache.negative.ttl", "0");
     var lines = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     for (String line = lines.readLine(); line != null; line = lines.readLine()) {
       String[] words = line.split(" ", 2);

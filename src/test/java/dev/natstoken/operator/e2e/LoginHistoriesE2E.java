@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.natstoken.operator.FullSuite;
 import dev.natstoken.operator.SecretText;
-import dev.natstoken.operator.TakesLong;
 import dev.natstoken.operator.clients.ClientLibrary;
 import dev.natstoken.operator.clients.ClientLogins;
 import dev.natstoken.operator.clients.Place;
@@ -30,6 +29,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @EndToEnd
 @Execution(ExecutionMode.SAME_THREAD) // One fault at a time.
-@TakesLong
+@Isolated("A login that times out because other tests use the CPU would count as a failure.")
 @FullSuite
 class LoginHistoriesE2E {
 

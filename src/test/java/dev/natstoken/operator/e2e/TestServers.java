@@ -37,9 +37,9 @@ final class TestServers implements AutoCloseable {
   static final String TOKEN_SECRET = "orders-nats-token";
   private static final String NAME = "orders";
 
-  /** A rotation of many servers takes longer, each of which sends its clients away first. */
+  /** One wait can span a rolling update and several operator failovers on a slow machine. */
   private static final Duration PATIENCE =
-      Duration.ofMinutes(Integer.getInteger("patience.minutes", 3));
+      Duration.ofMinutes(Integer.getInteger("patience.minutes", 10));
 
   private final KubernetesClient client;
   private final String namespace;

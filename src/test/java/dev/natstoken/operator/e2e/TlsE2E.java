@@ -93,14 +93,15 @@ class TlsE2E {
       } finally {
         clients.forEach(ClientProcess::close);
       }
-      assertThat(connect(place, write(servers, "new-ca", successor.pem()))).isEqualTo("ok");
-      assertThat(connect(place, write(servers, "old-ca", authority.pem()))).isNotEqualTo("ok");
+      assertThat(natsCommand(place, write(servers, "new-ca", successor.pem()))).isZero();
+      assertThat(natsCommand(place, write(servers, "old-ca", authority.pem()))).isNotZero();
 
       Path before = write(servers, "before", both);
       servers.requestRotation("1");
       servers.awaitReady(s -> s.token().generation() == 2 && s.rotation() == null);
-      assertThat(connect(place, write(servers, "after", both))).isEqualTo("ok");
-      assertThat(connect(place, before)).isEqualTo("authorization");
+      assertThat(natsCommand(place, write(servers, "after", both))).isZero();
+      assertThat(natsCommand(place, before)).isNotZero();
+      assertThat(before.resolve("output.log")).content().contains("Authorization Violation");
     }
   }
 
