@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.natstoken.operator.FullSuite;
 import dev.natstoken.operator.api.NatsTokenAuth;
 import dev.natstoken.operator.apiserver.ApiServer;
 import dev.natstoken.operator.apiserver.MonitoringCrds;
@@ -70,6 +71,7 @@ class ReleaseIT {
 
   @ParameterizedTest
   @EnumSource
+  @FullSuite
   void theStrategyCanBecomeRecreateAndRollingUpdateAgain(Helm helm) {
     upgrade(helm, DEFAULTS);
     upgrade(helm, DEFAULTS, "strategy.type=Recreate");
@@ -93,6 +95,7 @@ class ReleaseIT {
 
   @ParameterizedTest
   @EnumSource
+  @FullSuite
   void theCrdStaysWhenTheReleaseNoLongerHasItAndWhenTheReleaseGoes(Helm helm) {
     upgrade(helm, DEFAULTS);
     String uid = crdUid();
@@ -116,6 +119,7 @@ class ReleaseIT {
 
   @ParameterizedTest
   @EnumSource
+  @FullSuite
   void theNotesSayWhatWasInstalledAndWhatToDoNext(Helm helm) {
     String namespace = namespace(helm);
     assertThat(upgrade(helm, DEFAULTS))
