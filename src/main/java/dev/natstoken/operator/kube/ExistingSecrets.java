@@ -78,7 +78,8 @@ public final class ExistingSecrets extends AbstractEventSource<Secret, NatsToken
   @Override
   public void stop() {
     super.stop();
-    followed.values().forEach(Followed::end);
+    // An informer that is still starting holds its lock. follow() ends it when the request returns.
+    followed.values().stream().filter(f -> f.informer != null).forEach(Followed::end);
   }
 
   /** One Secret, and for whom it is watched. */
@@ -86,7 +87,7 @@ public final class ExistingSecrets extends AbstractEventSource<Secret, NatsToken
 
     private final ResourceID secret;
     private final Set<ResourceID> followers = ConcurrentHashMap.newKeySet();
-    private SharedIndexInformer<Secret> informer;
+    private volatile SharedIndexInformer<Secret> informer;
     private boolean ended;
 
     Followed(ResourceID secret) {

@@ -29,7 +29,8 @@ final class HeldRequest implements Interceptor {
     if (request.uri().toString().contains(name)) {
       reached.countDown();
       try {
-        if (!released.await(Patience.LIMIT.toSeconds(), TimeUnit.SECONDS)) {
+        // Outlasts the test's own waits, so that a test cannot pass because the hold expired.
+        if (!released.await(2 * Patience.LIMIT.toSeconds(), TimeUnit.SECONDS)) {
           throw new IllegalStateException("held for too long");
         }
       } catch (InterruptedException e) {
