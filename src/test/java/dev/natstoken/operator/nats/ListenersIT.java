@@ -74,7 +74,7 @@ class ListenersIT {
   }
 
   @ParameterizedTest
-  @MethodSource("dev.natstoken.operator.nats.RunningServer#programsForLeafNodes")
+  @MethodSource("dev.natstoken.operator.nats.RunningServer#patchedPrograms")
   void aLeafNodeNeedsTheToken(Path program) throws Exception {
     try (var hub = RunningServer.start(program, folder.resolve("hub"), texts)) {
       assertThat(leafs(hub)).isZero();

@@ -39,7 +39,7 @@ class MoveByLeafNodesIT {
   @TempDir Path folder;
 
   static List<Path> programs() {
-    return RunningServer.programsForLeafNodes();
+    return RunningServer.patchedPrograms();
   }
 
   @ParameterizedTest

@@ -76,7 +76,7 @@ class MqttIT {
   }
 
   @ParameterizedTest
-  @MethodSource("programs")
+  @MethodSource("dev.natstoken.operator.nats.RunningServer#patchedPrograms")
   void aServerThatTracesAndStoresWritesNoTokenAnywhere(Path program) throws Exception {
     try (var server = RunningServer.start(program, folder, texts("one-with-all-of-mqtt"))) {
       assertThat(server).isNotNull();

@@ -56,8 +56,10 @@ public final class RunningServer implements AutoCloseable {
     return programs;
   }
 
-  /** The tested servers on which the operator allows the leaf node listener. */
-  static List<Path> programsForLeafNodes() {
+  /**
+   * The tested servers without the leaf node and MQTT flaws that docs/tasks/listeners.md describes.
+   */
+  static List<Path> patchedPrograms() {
     return programs().stream().filter(p -> !p.getFileName().toString().contains("-2.11.")).toList();
   }
 

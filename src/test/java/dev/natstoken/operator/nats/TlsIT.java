@@ -140,7 +140,7 @@ class TlsIT {
   }
 
   @ParameterizedTest
-  @MethodSource("dev.natstoken.operator.nats.RunningServer#programsForLeafNodes")
+  @MethodSource("dev.natstoken.operator.nats.RunningServer#patchedPrograms")
   void aLeafNodeJoinsOverTlsWithTheTokenAlone(Path program) throws Exception {
     TestCertificate certificate = TlsServers.AUTHORITY.issue("localhost");
     int port = FreePorts.next();
