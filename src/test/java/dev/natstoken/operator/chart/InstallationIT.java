@@ -76,7 +76,10 @@ class InstallationIT {
     client.resources(CustomResourceDefinition.class).delete();
     String kinds = "deploy,sa,netpol,roles,rolebindings,clusterroles,clusterrolebindings";
     if (Chart.supportsAdmissionPolicy()) {
-      kinds += ",validatingadmissionpolicies,validatingadmissionpolicybindings";
+      // On 1.30, kubectl delete with a selector fails if there are no objects of these kinds.
+      String group = "/apis/admissionregistration.k8s.io/v1/";
+      run(tool("kubectl"), "delete", "--raw", group + "validatingadmissionpolicybindings");
+      run(tool("kubectl"), "delete", "--raw", group + "validatingadmissionpolicies");
     }
     run(tool("kubectl"), "delete", kinds, "-A", "--wait=false", "-lapp.kubernetes.io/name=" + NAME);
     Awaitility.await("the CRDs are deleted").until(() -> crds().isEmpty());
