@@ -3,7 +3,7 @@
 
 toolchains=$cache/toolchains
 PATH=$toolchains/go/bin:$toolchains/node/bin:$toolchains/rust/bin:$PATH:$toolchains/mvn/opt/maven/bin
-PATH=$PATH:$toolchains/shellcheck/bin:/usr/local/go/bin:$HOME/.cargo/bin
+PATH=$PATH:$toolchains/shellcheck/bin:/usr/sbin:/usr/local/go/bin:$HOME/.cargo/bin
 
 # shellcheck disable=SC2034 # used by the scripts that start the development cluster
 cluster_prerequisites=(root go gcc containerd runc cni iptables conntrack ip)
