@@ -39,9 +39,7 @@ func kubeAPIServer(l layout) *exec.Cmd {
 		"--service-account-issuer=https://kubernetes.default.svc",
 		"--service-account-key-file="+l.pki("service-account.pub"),
 		"--service-account-signing-key-file="+l.pki("service-account.key"),
-		"--authorization-mode=Node,RBAC",
-		// OpenShift enforces permissions on owner references.
-		"--enable-admission-plugins=NodeRestriction,OwnerReferencesPermissionEnforcement",
+		"--authorization-mode=Node,RBAC", "--enable-admission-plugins=NodeRestriction",
 		"--allow-privileged=true",
 		"--audit-policy-file="+l.state("audit.yaml"), "--audit-log-path="+l.state("log", "audit.log")))
 }

@@ -21,8 +21,9 @@ public final class WriteRefusal {
   /** How the API server says that rights are missing, which quotas and policies do not. */
   private static final Pattern NO_RIGHT = Pattern.compile("\\bforbidden: User \"[^\"]*\" cannot ");
 
-  /** So says the API server of a quota that is so new that nothing is counted yet. */
-  private static final String NOT_COUNTED = "status unknown for quota";
+  /** Admission plugins reject writes until they have seen a new quota or a new CRD. */
+  private static final Pattern ADMISSION_LAG =
+      Pattern.compile("status unknown for quota|cannot find RESTMapping");
 
   private static final Set<Integer> CODES =
       Set.of(HttpURLConnection.HTTP_BAD_REQUEST, HttpURLConnection.HTTP_FORBIDDEN, 422);
@@ -54,9 +55,9 @@ public final class WriteRefusal {
         && NO_RIGHT.matcher(detail).find();
   }
 
-  private static boolean isNotCounted(KubernetesClientException e) {
+  private static boolean isAdmissionLag(KubernetesClientException e) {
     String detail = detail(e);
-    return detail != null && detail.contains(NOT_COUNTED);
+    return detail != null && ADMISSION_LAG.matcher(detail).find();
   }
 
   private static String detail(KubernetesClientException e) {
@@ -73,7 +74,7 @@ public final class WriteRefusal {
                     + (e.getCode() == 422
                         ? ". Fix the invalid field"
                         : ". Check the operator's roles, quotas, admission policies and webhooks"),
-                isMissingRight(e) || isNotCounted(e)))
+                isMissingRight(e) || isAdmissionLag(e)))
         : Optional.empty();
   }
 }

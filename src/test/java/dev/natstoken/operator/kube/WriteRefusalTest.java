@@ -43,6 +43,14 @@ class WriteRefusalTest {
     assertThat(WriteRefusal.of(answer(422, right))).map(Problem::mayPass).contains(false);
   }
 
+  @Test
+  void ownerKindThatAdmissionDoesNotKnowYetIsTransient() {
+    String message =
+        "secrets \"a\" is forbidden: cannot set blockOwnerDeletion in this case because cannot find"
+            + " RESTMapping for APIVersion natstoken.dev/v1alpha1 Kind NatsTokenAuth";
+    assertThat(WriteRefusal.of(answer(403, message))).map(Problem::mayPass).contains(true);
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {404, 409, 429, 500, 503})
   void whatMayPassIsTriedAgain(int code) {
