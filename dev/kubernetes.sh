@@ -35,7 +35,9 @@ other_kubernetes() {
     for name in "${@:2}"; do
       [ -x "$folder/$name" ] || missing+=("$name")
     done
+    # kube-api-test needs etcd and a kubectl of any version next to the API server.
     ln -sf "$bin/etcd" "$folder/"
+    [ -x "$folder/kubectl" ] || ln -sf "$bin/kubectl" "$folder/"
     [ ${#missing[@]} -eq 0 ] || step "Installing Kubernetes $1" install_kubernetes "$1" "$folder" "${missing[@]}"
   ) 9>"$folder/.lock"
 }
